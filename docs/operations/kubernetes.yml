@@ -168,10 +168,6 @@ spec:
               value: "default"
             - name: PAXOS_DATA
               value: /data/kv
-            - name: KV_BOOTSTRAP # with false, as in the image, empty volumes never found a cluster
-              value: "true"
-            - name: KV_BOOTSTRAP_BY_SIZE # fewer than three empty volumes found none either, since they may be the remains of more
-              value: "true"
             - name: PAXOS_TLS_CERT_FILE
               value: /tls/tls.crt
             - name: PAXOS_TLS_KEY_FILE

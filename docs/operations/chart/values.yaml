@@ -47,7 +47,7 @@ caSecret: ""
 cluster: ""
 address: ""
 
-# false: empty volumes never found a cluster. true: also fewer than three do.
+# false: empty volumes found no cluster, even if you create the file new-cluster.
 bootstrap: null
 
 # How long your name servers keep an answer. A pod that is told to stop votes for this long and five

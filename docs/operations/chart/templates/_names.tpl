@@ -24,3 +24,7 @@
 {{- define "multipaxos.passwords" -}}
 {{- .Values.passwordsSecret | default (printf "%s-passwords" (include "multipaxos.name" .)) -}}
 {{- end }}
+
+{{- define "multipaxos.data" -}}
+{{- eq .Values.program "kv-server" | ternary "/data/kv" "/data/paxos" -}}
+{{- end }}

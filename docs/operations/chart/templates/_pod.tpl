@@ -2,7 +2,7 @@
 {{- define "multipaxos.pod" -}}
 {{- $name := include "multipaxos.name" . -}}
 {{- $program := .Values.program -}}
-{{- $data := eq $program "kv-server" | ternary "/data/kv" "/data/paxos" -}}
+{{- $data := include "multipaxos.data" . -}}
 {{- $pause := add .Values.nameCacheSeconds 5 -}}
 metadata:
   labels:
@@ -157,15 +157,8 @@ spec:
           value: {{ include "multipaxos.cluster" . | quote }}
         - name: PAXOS_DATA
           value: {{ $data }}
-        {{- if eq $program "kv-server" }}
-        - name: KV_BOOTSTRAP # with false, as in the image, empty volumes never found a cluster
-          value: "{{ ne (toString .Values.bootstrap) "false" }}"
-        {{- if not (kindIs "bool" .Values.bootstrap) }}
-        - name: KV_BOOTSTRAP_BY_SIZE # fewer than three empty volumes found none either, since they may be the remains of more
-          value: "true"
-        {{- end }}
-        {{- else if kindIs "bool" .Values.bootstrap }}
-        - name: PAXOS_BOOTSTRAP
+        {{- if kindIs "bool" .Values.bootstrap }}
+        - name: {{ eq $program "kv-server" | ternary "KV_BOOTSTRAP" "PAXOS_BOOTSTRAP" }}
           value: "{{ .Values.bootstrap }}"
         {{- end }}
         - name: PAXOS_TLS_CERT_FILE

@@ -7,9 +7,6 @@
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,51}$" $name) -}}
   {{- fail (printf "the release %s names a service and its pods: begin with a letter, and use at most 52 letters, digits and dashes, or set fullnameOverride" $name) -}}
 {{- end -}}
-{{- if and (lt (int .Values.replicas) 3) (not (kindIs "bool" .Values.bootstrap)) -}}
-  {{- fail "fewer than three replicas survive no failure, and may be the remains of a larger cluster. For a trial, add --set bootstrap=true" -}}
-{{- end -}}
 {{- if not (regexMatch (printf "^%s-\\{\\}\\.%s[.:]" $name $name) (include "multipaxos.address" .)) -}}
   {{- fail (printf "address must begin with %s-{}.%s, the name of the pods of this release" $name $name) -}}
 {{- end -}}
@@ -17,7 +14,7 @@
   {{- fail "the ports 7001 and 8081 are for the members and the status page: choose another port" -}}
 {{- end -}}
 {{- range $key, $_ := .Values.env -}}
-  {{- if regexMatch "^(FLEET_NAMESPACE|KV_(BOOTSTRAP(_BY_SIZE)?|PASSWORD)|PAXOS_(FLEET_.*|CLUSTER|DATA|BOOTSTRAP|TLS_(CERT|KEY|CA_CERT)_FILE|STATUS_(LISTEN|TLS|PASSWORD)))$" $key -}}
+  {{- if regexMatch "^(FLEET_NAMESPACE|KV_(BOOTSTRAP|PASSWORD)|PAXOS_(FLEET_.*|CLUSTER|DATA|BOOTSTRAP|TLS_(CERT|KEY|CA_CERT)_FILE|STATUS_(LISTEN|TLS|PASSWORD)))$" $key -}}
     {{- fail (printf "env.%s is set by the chart: remove it, and see values.yaml for what you can choose" $key) -}}
   {{- end -}}
 {{- end -}}

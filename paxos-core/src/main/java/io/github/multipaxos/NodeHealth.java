@@ -1,5 +1,6 @@
 package io.github.multipaxos;
 
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
@@ -76,8 +77,9 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
       reasons.add(notConfirmed(status));
     } else if (status.leader().isEmpty()) {
       boolean isMember = status.members().members().containsKey(status.identity().node());
-      if (isMember || details.warnings(NodeWarning.NOT_JOINED).findAny().isEmpty()) {
-        reasons.add(noLeader(status)); // otherwise its host adds it, and nobody else should
+      boolean hasTakenPart = isMember && !status.ballot().equals(Ballot.NONE);
+      if (hasTakenPart || details.warnings(NodeWarning.NOT_JOINED).findAny().isEmpty()) {
+        reasons.add(noLeader(status)); // otherwise the warning says what it waits for
       }
     } else if (status.spareVoters() < 1) {
       addUnreachable(details, reasons);

@@ -114,8 +114,8 @@ public final class NodeWarning {
   public static final String OLD_DUPLICATES = "OLD_DUPLICATES";
 
   /**
-   * The host of the node has yet to found or join a group, or has found two histories of it, so the
-   * node is not ready. The message says what it waits for.
+   * The node has yet to found or join its cluster, or its host has found two histories of it, so
+   * the node is not ready. The message says what it waits for.
    *
    * @since 0.1.0
    */

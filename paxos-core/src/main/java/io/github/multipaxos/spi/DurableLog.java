@@ -8,6 +8,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -77,6 +78,19 @@ public interface DurableLog extends AutoCloseable {
    * @throws IOException if the storage cannot be read
    */
   default Optional<String> absence() throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the file that an operator creates to let a member with an empty log found a cluster.
+   * The node waits for that file, and deletes it. Choose a place on the volume of the log. Called
+   * after {@link #open}.
+   *
+   * <p>A log in memory needs none. Every durable log should name one, and a wrapper of a log must
+   * pass this call on: without a file, first members that have all lost their logs found a new,
+   * empty cluster, unless they run with {@link io.github.multipaxos.PaxosNode.Builder#existing}.
+   */
+  default Optional<Path> foundingFile() {
     return Optional.empty();
   }
 

@@ -118,8 +118,9 @@ import org.jspecify.annotations.Nullable;
  * volume you forgot to mount would act as if its disk were lost. A host whose volume is lost joins
  * with a new generation, and sets outdated data aside in the subdirectory {@code .retired}.
  *
- * <p>Before the hosts found a cluster, all of them must answer and report an empty volume. Fewer
- * than three found one only with {@code bootstrap=true}. The check has two limits:
+ * <p>Before the hosts found a cluster, all of them must answer and report an empty volume, and an
+ * operator must create the file {@code new-cluster} in the data directory of one of them. The check
+ * of the volumes has two limits:
  *
  * <ul>
  *   <li>If a volume has failed to mount, but the mount point itself contains {@code .volume}, the

@@ -70,6 +70,13 @@ class DevelopmentHostTest {
     hosts =
         new VirtualHosts(root, 1) {
           @Override
+          void permit(int id) throws IOException {
+            if (!isDevelopment) {
+              super.permit(id);
+            }
+          }
+
+          @Override
           Settings settings(int id, String... more) {
             if (!isDevelopment) {
               return super.settings(id, more);

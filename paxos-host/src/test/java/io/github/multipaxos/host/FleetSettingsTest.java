@@ -104,7 +104,7 @@ class FleetSettingsTest {
     "fleet.size, 16, fleet.size: ",
     "fleet.size-file, size, remove one of them",
     "id, 3, id contradicts fleet.address",
-    "existing, true, set bootstrap to false",
+    "existing, true, a fleet finds its own members",
     "groups.a.generation, 1, a fleet finds its own members"
   })
   void refusesABadSetting(String key, String value, String message) {

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A fleet founds itself, gains a group and changes its size, while hosts crash between any two
- * steps, are cut off, read outdated sizes, and lose and regain volumes. Nobody helps it.
+ * steps, are cut off, read outdated sizes, and lose and regain volumes. An operator only permits
+ * its founding. In the end all volumes are away for a while, and nothing may be founded.
  *
  * <p>In most runs a majority of the directories always remains, and the fleet must heal with all
  * that it has acknowledged. In every fourth run any volume but the last may go, and it must only
@@ -352,6 +353,7 @@ class FleetSimulationTest {
         return;
       }
       fleet.complete();
+      startWithoutAnyVolume();
       groups.forEach(
           (group, history) -> {
             for (int id : fleet.pods()) {
@@ -361,6 +363,24 @@ class FleetSimulationTest {
               assertThat(total & ~history.proposed).as("never proposed in %s", group).isZero();
             }
           });
+    }
+
+    private void startWithoutAnyVolume() throws IOException {
+      fleet.site.tell("all volumes are away");
+      Map<Integer, Path> away = new TreeMap<>();
+      for (int id : fleet.pods()) {
+        away.put(id, fleet.detach(id));
+      }
+      fleet.startAll().pass(Duration.ofSeconds(10));
+      for (int id : fleet.pods()) {
+        assertThat(fleet.host(id).groups().values())
+            .as("the groups of host %d on an empty volume", id)
+            .allMatch(it -> HostedGroup.isEmpty(it.status()));
+      }
+      for (int id : fleet.pods()) {
+        fleet.attach(id, away.get(id));
+      }
+      fleet.startAll().complete();
     }
 
     private void removeTheEarlierCluster() throws IOException {

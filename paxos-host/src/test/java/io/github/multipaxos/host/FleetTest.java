@@ -134,12 +134,12 @@ class FleetTest {
 
   @Test
   void foundsWithOneHostOnlyIfAskedAndNeverAgainAfterGrowing() throws IOException {
-    fleet = new VirtualFleet(root, 1, "main").startAll();
-    fleet.pass(ofSeconds(20));
-    assertThat(fleet.reasons(1)).contains("Only for a new cluster, set bootstrap to true");
-    fleet.settings.add("bootstrap=true");
-    fleet.stop(1);
-    fleet.startAll().complete().plus(1, "main", 7);
+    fleet = new VirtualFleet(root, 1, "main");
+    fleet.permitted.clear();
+    fleet.startAll().pass(ofSeconds(20));
+    assertThat(fleet.reasons(1)).contains("create the empty file " + fleet.foundingFile(1));
+    fleet.permit(1);
+    fleet.complete().plus(1, "main", 7);
     fleet.scale(3);
     assertIntact();
 
@@ -170,9 +170,32 @@ class FleetTest {
     for (int id : fleet.pods()) {
       fleet.detach(id);
     }
-    fleet.startAll().pass(ofSeconds(30));
+    fleet.startAll().permit(2);
+    fleet.pass(ofSeconds(30));
     assertThat(fleet.reasons(2)).contains("bootstrap is false, and no host has data");
     assertThat(fleet.data(2).resolve("groups/late")).doesNotExist();
+  }
+
+  @Test
+  void foundsNothingOnEmptyVolumesAndReturnsWithItsOwn() throws IOException {
+    found(3, "main", "orders");
+    List<Path> volumes = new ArrayList<>();
+    for (int id : fleet.pods()) {
+      volumes.add(fleet.detach(id));
+    }
+
+    fleet.startAll().pass(ofSeconds(30));
+
+    for (int id : fleet.pods()) {
+      assertThat(fleet.isReady(id)).isFalse();
+      assertThat(fleet.reasons(id)).contains("create the empty file " + fleet.foundingFile(id));
+      assertThat(fleet.data(id).resolve("identity")).doesNotExist();
+    }
+    for (int id : fleet.pods()) {
+      fleet.attach(id, volumes.get(id - 1));
+      fleet.startAll().pass(ofSeconds(5));
+    }
+    assertIntact();
   }
 
   @Test
@@ -236,7 +259,6 @@ class FleetTest {
   @Test
   void hasNobodyToMeetAsASoleMember() throws IOException {
     fleet = new VirtualFleet(root, 1, "main");
-    fleet.settings.add("bootstrap=true");
 
     fleet.startAll().until(() -> fleet.isReady(1) || fleet.reasons(1).contains("yet to meet"));
 

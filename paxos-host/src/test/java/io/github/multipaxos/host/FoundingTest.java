@@ -139,9 +139,9 @@ class FoundingTest {
   void refusesAnEmptyVolumeAndWhatAFirstStartLeftOnItIfToldToUseAnExistingOne() throws IOException {
     try (TestHosts hosts = new VirtualHosts(root, 2)) {
       assertThatIOException()
-          .isThrownBy(() -> hosts.start(1, "", "existing=true"))
+          .isThrownBy(() -> hosts.start(2, "", "existing=true"))
           .withMessageContaining("volume is mounted");
-      assertThat(hosts.data(1)).doesNotExist();
+      assertThat(hosts.data(2)).doesNotExist();
 
       hosts.start(1, "a b");
       hosts.start(2, "a b");

@@ -60,9 +60,10 @@ class GroupSettingsTest {
   void ofTwoLogsTheSettingMayNameOnlyTheOneThatRanLast() throws IOException {
     Path disk = root.resolve("disk");
     String setting = "groups.a.data=" + disk;
-    try (TestHosts hosts = new VirtualHosts(root, 1).found("a", setting)) {
-      hosts.plus(1, "a", 7);
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      hosts.found("a", setting).plus(1, "a", 7);
       hosts.lose(1, "host/a.group");
+      hosts.permit(1);
       hosts.found("a");
 
       assertThatThrownBy(() -> hosts.start(1, "a", setting))

@@ -5,14 +5,72 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A host founds no group from what is left after a loss. */
 class LostVolumeTest {
 
   @TempDir private Path root;
+
+  private static void assertWaitsForTheFile(VirtualHosts hosts, int id, String group) {
+    assertThat(hosts.node(id, group).status().chosenSlot()).isZero();
+    assertThat(hosts.node(id, group).details().health().reasons())
+        .anyMatch(it -> it.contains("create the empty file " + hosts.foundingFile(id)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, main a", "1, a b", "3, main a", "3, a b"})
+  void foundsAllGroupsWithOneFileAndNoneWithoutIt(int size, String groups) throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, size)) {
+      hosts.found(groups);
+      assertThat(hosts.foundingFile(1)).doesNotExist();
+      for (int id = 1; id <= size; id++) {
+        hosts.lose(id, "");
+      }
+
+      for (int id = 1; id <= size; id++) {
+        hosts.start(id, groups);
+      }
+      hosts.driver.advance(Duration.ofSeconds(20));
+
+      for (String group : groups.split(" ", -1)) {
+        assertWaitsForTheFile(hosts, size, group);
+      }
+      hosts.permit(size);
+      for (String group : groups.split(" ", -1)) {
+        assertThat(hosts.plus(1, group, 7)).isEqualTo(7);
+      }
+      assertThat(hosts.foundingFile(size)).doesNotExist();
+    }
+  }
+
+  @Test
+  void addsAGroupWithoutTheFileAlsoBeforeItsOtherGroupsStart() throws IOException {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("a")) {
+      hosts.start(1, "b");
+
+      assertThat(hosts.plus(1, "b", 7)).isEqualTo(7);
+    }
+  }
+
+  @Test
+  void foundsNothingBecauseOfALogOnAnotherDisk() throws IOException {
+    String disk = "groups.a.data=" + root.resolve("disk");
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      hosts.found("main a", disk).lose(1, "");
+
+      for (int start = 0; start < 2; start++) { // The first start leaves notes.
+        hosts.start(1, "a main", disk);
+        hosts.driver.advance(Duration.ofSeconds(20));
+        assertWaitsForTheFile(hosts, 1, "main");
+      }
+    }
+  }
 
   @Test
   void takesNoLogOnAnotherDiskForItsVolume() throws IOException {
@@ -31,8 +89,8 @@ class LostVolumeTest {
 
   @Test
   void stopsASecondClusterWhenAFounderOfAnAddedGroupCalls() throws IOException {
-    try (TestHosts hosts = new VirtualHosts(root, 1).found("old")) {
-      hosts.start(2, "old");
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      hosts.found("old").start(2, "old");
       hosts.change(1, to -> to.add(2, hosts.address(2)));
       hosts.until(() -> hosts.voters(2, "old").equals(List.of(1, 2)));
       hosts.add(1, "new");
@@ -40,6 +98,7 @@ class LostVolumeTest {
       hosts.plus(2, "new", 7);
       hosts.stop(2);
       hosts.lose(1, "");
+      hosts.permit(1);
       PaxosHost lost = hosts.start(1, "new");
       hosts.plus(1, "new", 100);
 

@@ -322,7 +322,7 @@ class StuckFleetTest {
     }
   }
 
-  /** A fleet of one host without bootstrap waits for ever, and calls nobody. */
+  /** A fleet of one host that must not found waits for ever, and calls nobody. */
   private PaxosHost lonely() throws IOException {
     Files.createFile(root.resolve(Volumes.MARK));
     return PaxosHost.builder()
@@ -336,7 +336,9 @@ class StuckFleetTest {
                     "fleet.self",
                     0,
                     "fleet.size",
-                    1)))
+                    1,
+                    "bootstrap",
+                    false)))
         .start();
   }
 

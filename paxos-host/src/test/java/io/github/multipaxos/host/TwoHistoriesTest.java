@@ -59,7 +59,6 @@ class TwoHistoriesTest {
 
   private void foundAloneAndGrow(String... groups) throws IOException {
     leaveVolumes(3, 1, groups);
-    fleet.settings.add("bootstrap=true");
     foundAgain(1);
     fleet.scale(3);
     fleet.pass(ofSeconds(15));
@@ -144,7 +143,6 @@ class TwoHistoriesTest {
   @Test
   void endsTheTasksOfALeaderWhileItRefuses() throws IOException {
     leaveVolumes(3, 1, "main");
-    fleet.settings.add("bootstrap=true");
     foundAgain(1);
     AtomicInteger running = new AtomicInteger();
     var task =
@@ -193,7 +191,6 @@ class TwoHistoriesTest {
   @Tag("full")
   void tellsAMemberThatCannotReachTheOtherLeader() throws IOException {
     leaveVolumes(3, 1, "main");
-    fleet.settings.add("bootstrap=true");
     foundAgain(1);
     fleet.site.isolated().add(NodeId.of(1));
     fleet.scale(3);

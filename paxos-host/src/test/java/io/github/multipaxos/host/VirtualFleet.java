@@ -205,8 +205,9 @@ final class VirtualFleet extends VirtualHosts {
     }
   }
 
-  /** Allows each group one more history. */
+  /** Allows each group one more history, and permits its founding. */
   void expectAnotherCluster() {
+    permitted.add(1);
     clusters++;
   }
 

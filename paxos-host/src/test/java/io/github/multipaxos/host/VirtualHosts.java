@@ -1,6 +1,7 @@
 package io.github.multipaxos.host;
 
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.host.platform.HostClock;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
@@ -9,6 +10,7 @@ import io.github.multipaxos.testkit.simulation.engine.Site;
 import io.github.multipaxos.testkit.simulation.wire.HostNetwork;
 import io.github.multipaxos.testkit.simulation.wire.StreamNetwork;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,6 +39,12 @@ class VirtualHosts extends TestHosts implements HostClock {
 
   /** How many bytes the directory of each group can hold, for the hosts that have a limit. */
   final Map<Integer, Long> capacities = new HashMap<>();
+
+  /**
+   * The hosts in whose directories an operator creates the file that permits a founding, at each of
+   * their starts until some group has had a leader.
+   */
+  final Set<Integer> permitted = new HashSet<>(Set.of(1));
 
   private final Map<String, HostNetwork> networks = new HashMap<>();
   private final Map<Integer, VirtualPlatform> platforms = new HashMap<>();
@@ -72,6 +80,25 @@ class VirtualHosts extends TestHosts implements HostClock {
     return "host-" + id + ":7001";
   }
 
+  Path foundingFile(int id) {
+    return data(id).resolve("new-cluster");
+  }
+
+  /** Creates the file that lets a host found a cluster. */
+  void permit(int id) throws IOException {
+    Files.createDirectories(data(id));
+    Files.writeString(foundingFile(id), "");
+  }
+
+  @Override
+  PaxosHost start(int id, String groups, String... more) throws IOException {
+    if (permitted.contains(id)) {
+      stop(id);
+      permit(id);
+    }
+    return super.start(id, groups, more);
+  }
+
   @Override
   PaxosHost open(PaxosHost.Builder host) throws IOException {
     return host.start(
@@ -85,6 +112,9 @@ class VirtualHosts extends TestHosts implements HostClock {
   @Override
   PaxosNode<Long, Long> add(int id, String group) throws IOException {
     PaxosNode<Long, Long> node = super.add(id, group);
+    if (HostedGroup.isEmpty(node.status())) {
+      var unused = node.whenReady().thenRun(permitted::clear);
+    }
     driver.advance(Duration.ofMillis(1));
     return node;
   }

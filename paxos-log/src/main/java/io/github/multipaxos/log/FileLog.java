@@ -2,6 +2,7 @@ package io.github.multipaxos.log;
 
 import io.github.multipaxos.log.engine.OpenLog;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
+import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
@@ -105,6 +106,12 @@ public final class FileLog implements DurableLog {
     return DataDirectoryFiles.containsLog(setup.directory())
         ? Optional.empty()
         : Optional.of(setup.directory() + " contains no log");
+  }
+
+  /** Returns the file {@code new-cluster} in the directory of this log. */
+  @Override
+  public Optional<Path> foundingFile() {
+    return setup.directory().path().map(it -> it.resolve(LogFormat.NEW_CLUSTER));
   }
 
   @Override

@@ -66,6 +66,7 @@ public final class ClientOperations<C, R> {
   private final ProposalQueue<R> queue;
   private final ProposalScreen<R> screen;
   private final Supplier<SortedSet<NodeId>> awaited;
+  private final Supplier<Optional<String>> unfounded;
   private final BooleanSupplier isFounding;
   private final UserCode userCode;
   private final EndListener proposalEnds;
@@ -81,6 +82,7 @@ public final class ClientOperations<C, R> {
    *
    * @param awaited returns the members that must still {@linkplain VotingAdmission confirm} this
    *     node's data directory before it may vote
+   * @param unfounded returns why this node founds no cluster (rule N16)
    * @param isFounding returns whether operations wait for the upgrade of a new cluster (rule M12)
    */
   public ClientOperations(
@@ -92,12 +94,14 @@ public final class ClientOperations<C, R> {
       UserCode userCode,
       Stopwatch stopwatch,
       Supplier<SortedSet<NodeId>> awaited,
+      Supplier<Optional<String>> unfounded,
       BooleanSupplier isFounding) {
     this.codec = settings.codec();
     this.isWitness = settings.isWitness();
     this.self = self;
     this.config = settings.config();
     this.awaited = awaited;
+    this.unfounded = unfounded;
     this.isFounding = isFounding;
     this.userCode = userCode;
     this.proposalEnds = stopwatch::proposalEnds;
@@ -385,7 +389,7 @@ public final class ClientOperations<C, R> {
    * directory (rule N4); until then, the advice lists the members that have not done so.
    */
   private String timeoutAdvice() {
-    String problem = memberStatus.problem();
+    String problem = unfounded.get().map(it -> "this node " + it).orElseGet(memberStatus::problem);
     if (!problem.isEmpty()) {
       return problem;
     }

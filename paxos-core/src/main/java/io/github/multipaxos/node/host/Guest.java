@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.host;
 
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.identity.FoundingPermit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -51,6 +52,11 @@ public interface Guest<N> {
    */
   default boolean holdsVote() {
     return false;
+  }
+
+  /** Returns the permit that serves all groups of the host, in place of the log's (rule N16). */
+  default Optional<FoundingPermit> permit() {
+    return Optional.empty();
   }
 
   /** Returns whether a refusal under rule N13 shows that the whole host has lost its data. */

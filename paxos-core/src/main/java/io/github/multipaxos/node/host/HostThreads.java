@@ -85,6 +85,7 @@ final class HostThreads {
             noLeaderAlarm.check(
                 group.statusView(),
                 !resources.links().admission().awaited().isEmpty(),
+                resources.links().founding().obstacle(),
                 nanos.getAsLong());
           }
         });

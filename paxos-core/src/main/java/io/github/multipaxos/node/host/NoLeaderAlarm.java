@@ -5,6 +5,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.observe.StatusView;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 import org.slf4j.Logger;
 
 /**
@@ -40,10 +41,15 @@ public final class NoLeaderAlarm {
     nextNanos = nowNanos + INITIAL_DELAY.toNanos();
   }
 
-  /** Checks whether the node knows a leader, and logs the warning if it is due. */
-  void check(StatusView statusView, boolean awaitsFounders, long nowNanos) {
+  /**
+   * Checks whether the node knows a leader, and logs the warning if it is due.
+   *
+   * @param obstacle why the node founds no cluster, which is then the warning
+   */
+  void check(
+      StatusView statusView, boolean awaitsFounders, Optional<String> obstacle, long nowNanos) {
     if (isDue(isMissing(statusView) && !isExcused(awaitsFounders, nowNanos), nowNanos)) {
-      warn(statusView.absent(), nowNanos);
+      obstacle.ifPresentOrElse(it -> LOG.warn("{}", it), () -> warn(statusView.absent(), nowNanos));
     }
   }
 

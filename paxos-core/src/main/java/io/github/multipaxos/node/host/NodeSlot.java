@@ -429,9 +429,16 @@ public final class NodeSlot<C, R> {
     return now == null || guest.isInFleet() ? List.of() : now.warnings();
   }
 
-  /** Returns why the host keeps clients away from this node. */
+  /** Returns why the host keeps clients away from this node, or why the node founds no cluster. */
   public Optional<String> obstacle() {
-    return guest.obstacle();
+    RunningNode<C, R> now = node;
+    return guest
+        .obstacle()
+        .or(
+            () ->
+                now == null
+                    ? Optional.empty()
+                    : now.host.resources().links().founding().obstacle());
   }
 
   /** Returns why the node {@linkplain #refuseClients refuses clients}. */

@@ -51,6 +51,7 @@ final class PeerReceiver implements Transport.Receiver {
     if (directories.isContradicted(from) || directories.isOfOtherKind(from)) {
       return true; // rules N10 and N15
     }
+    founding.onMessage(message);
     return group.receive(from, message);
   }
 

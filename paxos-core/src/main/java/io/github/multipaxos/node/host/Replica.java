@@ -18,6 +18,7 @@ import io.github.multipaxos.node.group.HostResources;
 import io.github.multipaxos.node.group.Stepper;
 import io.github.multipaxos.node.identity.FoundingGuard;
 import io.github.multipaxos.node.identity.FoundingOptions;
+import io.github.multipaxos.node.identity.FoundingPermit;
 import io.github.multipaxos.node.identity.VotingAdmission;
 import io.github.multipaxos.node.observe.FlightRecording;
 import io.github.multipaxos.node.observe.Stopwatch;
@@ -153,6 +154,9 @@ final class Replica<C, R> implements StepLoop.Steps {
             settings,
             guest.holdsVote(),
             guest.isInFleet(),
+            guest
+                .permit()
+                .or(() -> log.foundingFile().map(it -> new FoundingPermit(it, () -> false))),
             identity,
             found.position()::get,
             failStop,
@@ -273,7 +277,9 @@ final class Replica<C, R> implements StepLoop.Steps {
 
   /** Returns what an operator should change in the options of the node. */
   List<String> warnings() {
-    return FoundingOptions.warnings(settings, group.epochs().configuration());
+    return links.founding().foundsUnasked()
+        ? FoundingOptions.warnings(settings, group.epochs().configuration())
+        : List.of();
   }
 
   void setWarningsToLog(Supplier<List<NodeWarning>> warnings) {

@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.identity;
 
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
@@ -26,10 +27,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Keeps first members that have lost their directories from founding a second cluster (rule N13).
- * They confirm each other (N4), and know no address of the members that joined later, so they learn
- * of their mistake only when one of those calls. A first member with an empty log therefore listens
- * before it votes, and stops if a caller knows another directory of it.
+ * Keeps first members that have lost their directories from founding a second cluster, although
+ * they confirm each other (N4). A first member with an empty log does not vote until it has a
+ * {@link FoundingPermit}, or a peer shows that the founding has begun (rule N16).
+ *
+ * <p>Not every cluster needs a permit, and one can be given by mistake. Such a member therefore
+ * also listens before it votes, and stops if a caller knows another directory of it (rule N13). It
+ * knows no address of the members that joined later, so it has to wait for their calls.
  *
  * <p>The directory remembers such a call as a note under the node's own id in its {@link
  * PeerMemory}, so that a restart does not found the cluster after all. {@link PeerMemory#reject}
@@ -46,6 +50,8 @@ public final class FoundingGuard {
   private final boolean mayFound;
   private final boolean isInFleet;
   private final Duration redialTime;
+  private final Optional<FoundingPermit> permit;
+  private final boolean needsPermit;
   private final SortedSet<NodeId> firstMembers;
   private final PeerMemory notes;
   private final Supplier<LogPosition> position;
@@ -55,6 +61,8 @@ public final class FoundingGuard {
   private volatile long ticksToListen;
   private volatile long redialTicks;
   private volatile NodeId objector = NodeId.NOBODY;
+  private volatile boolean awaitsPermit;
+  private volatile Optional<String> obstacle = Optional.empty();
   private boolean isAdmissionDue; // this and the next are guarded by this
   private boolean isHeld;
   private long lastTick;
@@ -63,11 +71,13 @@ public final class FoundingGuard {
    * Creates the guard of a node whose log is open.
    *
    * @param awaitsHost whether a first member with an empty log votes only after {@link #release}
+   * @param permit empty if the log offers no way to give one
    */
   public FoundingGuard(
       NodeSettings<?, ?> settings,
       boolean awaitsHost,
       boolean isInFleet,
+      Optional<FoundingPermit> permit,
       Identity self,
       Supplier<LogPosition> position,
       FailStop failStop,
@@ -81,12 +91,17 @@ public final class FoundingGuard {
     this.failStop = failStop;
     this.inbox = inbox;
     this.isInFleet = isInFleet;
+    this.permit = permit;
+    this.needsPermit =
+        permit.isPresent()
+            && !settings.isDevelopment()
+            && !settings.members().all().stream().allMatch(FoundingPermit::isLoopback);
     this.isHeld = awaitsHost && firstMembers.size() > 1;
   }
 
   /**
-   * Withholds the right to vote if the node must listen first. Called once, before the protocol
-   * core is created from {@code recovered}.
+   * Withholds the right to vote if the node must wait first. Called once, before the protocol core
+   * is created from {@code recovered}.
    *
    * @throws IOException if a caller has stopped this directory before
    */
@@ -106,7 +121,14 @@ public final class FoundingGuard {
           redialTime.toMillis());
     }
     isHeld &= isUnused();
-    if (isHeld || isListening()) {
+    awaitsPermit = needsPermit && isUnused();
+    if (awaitsPermit) {
+      noteObstacle();
+      obstacle.ifPresent(it -> LOG.warn("{}", it));
+    } else {
+      permit.ifPresent(FoundingPermit::take); // A needless file must not outlast the data.
+    }
+    if (waits()) {
       isAdmissionDue = recovered.isAdmitted();
       recovered.awaitAdmission();
     }
@@ -116,10 +138,65 @@ public final class FoundingGuard {
   public synchronized void release() {
     if (isHeld) {
       isHeld = false;
-      if (isAdmissionDue) {
-        put(new Event.Admitted());
-      }
+      admitIfDue();
     }
+  }
+
+  private boolean waits() {
+    return isHeld || awaitsPermit || isListening();
+  }
+
+  private void admitIfDue() {
+    if (isAdmissionDue) {
+      put(new Event.Admitted());
+    }
+  }
+
+  /**
+   * Ends the wait for a permit if the message is one of a candidate or a leader, which has either
+   * data or a permit. Called by any thread, before the protocol gets the message.
+   */
+  public void onMessage(Message message) {
+    if (awaitsPermit
+        && (message instanceof Message.PreVoteRequest
+            || message instanceof Message.Prepare
+            || message instanceof Message.Heartbeat)) {
+      stopAwaitingPermit();
+    }
+  }
+
+  /** The file stays until the node needs nothing else, so that it survives an earlier restart. */
+  private synchronized void checkPermit() {
+    boolean isDue = isAdmissionDue && !isHeld && !isListening();
+    if (!isUnused() || (isDue && permit.orElseThrow().take())) {
+      stopAwaitingPermit();
+    } else if (awaitsPermit) {
+      noteObstacle();
+    }
+  }
+
+  private synchronized void stopAwaitingPermit() {
+    if (awaitsPermit) {
+      awaitsPermit = false;
+      obstacle = Optional.empty();
+      permit.ifPresent(FoundingPermit::take);
+      admitIfDue();
+    }
+  }
+
+  private void noteObstacle() {
+    obstacle =
+        permit.flatMap(FoundingPermit::whyMissing).map(it -> "waits to found the cluster: " + it);
+  }
+
+  /** Returns what the operator must do before a cluster is founded. Called by any thread. */
+  public Optional<String> obstacle() {
+    return obstacle;
+  }
+
+  /** Returns whether the settings alone would let the node found a cluster on an empty log. */
+  public boolean foundsUnasked() {
+    return mayFound && !needsPermit;
   }
 
   private Stop whyStoppedBefore() {
@@ -161,7 +238,7 @@ public final class FoundingGuard {
 
   /** Passes an event to the protocol, but delays the right to vote while the node waits. */
   public synchronized void put(Event event) {
-    if (event instanceof Event.Admitted && (isHeld || isListening())) {
+    if (event instanceof Event.Admitted && waits()) {
       isAdmissionDue = true;
     } else {
       inbox.accept(event);
@@ -174,15 +251,20 @@ public final class FoundingGuard {
    */
   public void afterStep(ClusterConfiguration now, long tick) {
     configuration = now;
-    if (isListening() && tick > lastTick && !failStop.hasFailed()) {
+    if ((isListening() || awaitsPermit) && tick > lastTick && !failStop.hasFailed()) {
       lastTick = tick;
-      countTick();
+      if (isListening()) {
+        countTick();
+      }
+      if (awaitsPermit) {
+        checkPermit();
+      }
     }
   }
 
   private synchronized void countTick() {
     long left = ticksToListen - 1;
-    if (left == 0 && isAdmissionDue && !isHeld) {
+    if (left == 0 && isAdmissionDue && !isHeld && !awaitsPermit) {
       inbox.accept(new Event.Admitted());
     }
     ticksToListen = left;
@@ -198,6 +280,7 @@ public final class FoundingGuard {
     long redial = redialTime.toNanos();
     return (listensAlone() || onlyListens() || (isListening() && waitedNanos < redial / 5))
         && !failStop.hasFailed()
+        && obstacle.isEmpty()
         && waitedNanos < 4 * redial;
   }
 
@@ -247,7 +330,7 @@ public final class FoundingGuard {
 
   /** Listens for long enough that the caller's next attempt arrives, even if that is late. */
   private synchronized void listenAgain(NodeId caller) {
-    if ((isHeld || isListening()) && (isUnused() || isAsRestored())) {
+    if (waits() && (isUnused() || isAsRestored())) {
       ticksToListen = 3 * redialTicks;
       objector = caller;
     }
@@ -289,7 +372,7 @@ public final class FoundingGuard {
         + ", this one is "
         + Long.toHexString(self.incarnation())
         + "). This node began with an empty or a restored directory, and must not found a second cluster. Mount"
-        + " its own directory and start it with the setting existing (existing() or --existing); if that directory is lost,"
+        + " its own directory and start it again; if that directory is lost,"
         + " leave the node stopped and replace it by a new member. "
         + (isUnused()
             ? "If you mean to found a cluster, stop that peer or correct its addresses, and empty"

@@ -23,7 +23,7 @@ public final class FoundingOptions {
       ", but this node was told to use an existing data directory. Check the path, and that the"
           + " volume is mounted. If the directory is lost, leave the node stopped and replace it by"
           + " a new member. Only for the first start of a new cluster or a new member, leave out"
-          + " existing(), --existing and the setting existing (PAXOS_EXISTING), and set PAXOS_BOOTSTRAP (for kv-server KV_BOOTSTRAP) to true";
+          + " existing(), --existing and the setting existing (PAXOS_EXISTING), and do not set bootstrap (PAXOS_BOOTSTRAP, for kv-server KV_BOOTSTRAP) to false";
 
   private FoundingOptions() {}
 
@@ -104,10 +104,10 @@ public final class FoundingOptions {
     }
   }
 
-  /** Returns a warning if the cluster has grown, and these settings could found another one. */
+  /** Returns a warning if the cluster has grown, for a node that founds one without a permit. */
   public static List<String> warnings(NodeSettings<?, ?> settings, ClusterConfiguration now) {
     boolean hasGrown = !settings.log().firstEpoch().voters().containsAll(now.members().keySet());
-    return hasGrown && !settings.isExisting() && !settings.isJoining()
+    return hasGrown && !settings.isJoining()
         ? List.of(
             "this node runs with options that found a cluster, and its cluster has gained members:"
                 + " on an empty directory it could found a second one. Restart it with the setting"

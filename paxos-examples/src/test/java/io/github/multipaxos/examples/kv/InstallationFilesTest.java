@@ -86,18 +86,12 @@ class InstallationFilesTest {
   }
 
   @Test
-  void leaveItToTheSizeWhetherEmptyPodsFoundACluster(@TempDir Path directory) throws IOException {
+  void leaveItToTheOperatorWhetherEmptyPodsFoundACluster(@TempDir Path directory) throws IOException {
     Map<String, String> variables = variablesOfAPod(directory);
     assertThat(bootstrapOf(variables)).isEmpty();
 
     variables.put("KV_BOOTSTRAP", "false");
     assertThat(bootstrapOf(variables)).contains(false);
-
-    variables.putAll(Map.of("KV_BOOTSTRAP", "true", "KV_BOOTSTRAP_BY_SIZE", "false"));
-    assertThat(bootstrapOf(variables)).contains(true);
-
-    variables.putAll(Map.of("KV_BOOTSTRAP_BY_SIZE", "true", "PAXOS_BOOTSTRAP", "true"));
-    assertThat(bootstrapOf(variables)).contains(true);
   }
 
   private static Optional<Boolean> bootstrapOf(Map<String, String> variables) throws IOException {
@@ -145,12 +139,6 @@ class InstallationFilesTest {
     return read("../paxos-examples/README.md")
         .replaceFirst("(?s).*```properties\n([^`]+)\n *```.*", "$1")
         .stripIndent();
-  }
-
-  @Test
-  void neverFoundAClusterByThemselvesWithoutAFleet() {
-    assertThat(read("operations/Containerfile")).contains("\nENV KV_BOOTSTRAP=false\n");
-    assertThat(read("operations/kv-server.service")).contains("\nEnvironment=KV_BOOTSTRAP=false\n");
   }
 
   @Test

@@ -8,12 +8,15 @@ import io.github.multipaxos.host.options.GroupNames;
 import io.github.multipaxos.host.options.HostOptions;
 import io.github.multipaxos.host.options.ReplicaIds;
 import io.github.multipaxos.host.rules.Hosts;
+import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.FoundingPermit;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +39,7 @@ public final class Founders {
   private final Replicas replicas;
   private final StoredGroups stored;
   private final BooleanSupplier awaitsChange;
+  private final FoundingPermit permit;
   private final Set<String> holders = ConcurrentHashMap.newKeySet();
 
   /**
@@ -54,6 +58,33 @@ public final class Founders {
     this.replicas = replicas;
     this.stored = stored;
     this.awaitsChange = awaitsChange;
+    Path file = FileLog.in(options.data()).foundingFile().orElseThrow();
+    this.permit = new FoundingPermit(file, () -> hasDataOnVolume(replicas, stored));
+  }
+
+  /** A log on another disk does not show that the host's own data directory is mounted. */
+  private static boolean hasDataOnVolume(Replicas replicas, StoredGroups stored) {
+    return stored.hadDataOnVolume()
+        || replicas.all().entrySet().stream()
+            .anyMatch(
+                it ->
+                    stored.isOnVolume(it.getKey()) && !HostedGroup.isEmpty(it.getValue().status()));
+  }
+
+  /** Returns the host's permit to found groups, which a host with data needs no file for. */
+  FoundingPermit permit() {
+    return permit;
+  }
+
+  /** Returns what the operator must do before this host begins to found a group (rule N16). */
+  public Optional<String> whyUnpermitted() {
+    boolean isLocal =
+        options.hosts().stream()
+            .flatMap(
+                host ->
+                    options.addressOf(host).map(it -> Member.parse(NodeId.of(host), it)).stream())
+            .allMatch(FoundingPermit::isLoopback);
+    return isLocal || options.isDevelopment() ? Optional.empty() : permit.whyMissing();
   }
 
   /** Returns the hosts that would found a group now; empty if this host cannot tell. */

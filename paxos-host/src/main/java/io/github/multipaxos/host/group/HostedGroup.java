@@ -15,6 +15,7 @@ import io.github.multipaxos.node.base.StartProgress;
 import io.github.multipaxos.node.host.BuilderAccess;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.NodeSlot;
+import io.github.multipaxos.node.identity.FoundingPermit;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -194,6 +195,11 @@ public final class HostedGroup implements Guest<PaxosNode<?, ?>> {
   @Override
   public boolean holdsVote() {
     return starts.isAsked(group);
+  }
+
+  @Override
+  public Optional<FoundingPermit> permit() {
+    return Optional.of(starts.permit());
   }
 
   @Override

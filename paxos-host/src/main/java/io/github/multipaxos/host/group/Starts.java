@@ -15,6 +15,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.FoundingPermit;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,6 +139,10 @@ public final class Starts {
     return options.fleet().isPresent()
         || !(HostOptions.isMain(group)
             || Stream.of("members", "join", "generation").anyMatch(own::has));
+  }
+
+  FoundingPermit permit() {
+    return founders.permit();
   }
 
   /** Returns whether a refusal of a replica shows that its whole host has lost its data (G1). */

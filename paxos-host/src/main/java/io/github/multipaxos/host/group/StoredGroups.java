@@ -27,6 +27,7 @@ public final class StoredGroups {
 
   private final boolean hadNotes;
   private final boolean hadData;
+  private final boolean hadDataOnVolume;
   private final boolean hadRestoredGroup;
 
   /** Reads the disk before any group opens, and completes what a crash has interrupted there. */
@@ -43,6 +44,7 @@ public final class StoredGroups {
     hadData =
         options.fleet().isEmpty()
             && known().stream().anyMatch(it -> !options.hasOwnMembers(it) && hasData(it));
+    hadDataOnVolume = known().stream().anyMatch(it -> isOnVolume(it) && hasData(it));
     // A restored group may have been moved to another disk before its first start.
     hadRestoredGroup =
         Stream.concat(known().stream().map(options::directoryOf), options.otherDisks().stream())
@@ -56,6 +58,16 @@ public final class StoredGroups {
     } catch (IOException e) { // the start of that group reports the damage
       return true;
     }
+  }
+
+  /** Returns whether the directory of a group lies in the host's own data directory. */
+  boolean isOnVolume(String group) {
+    return options.directoryOf(group).equals(options.usualDirectoryOf(group));
+  }
+
+  /** Returns whether such a group had content when the host started. */
+  boolean hadDataOnVolume() {
+    return hadDataOnVolume;
   }
 
   /** Returns whether the host had the note of a replica when it started. */

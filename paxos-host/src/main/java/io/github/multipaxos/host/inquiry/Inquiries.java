@@ -425,22 +425,26 @@ public final class Inquiries {
     }
   }
 
-  /** Returns why the host must not found a group although all hosts are blank (rules F3, G2). */
+  /** Returns why the host must not found a group although all hosts are blank (F3, G2, N16). */
   private Optional<String> vetoOf(String group, Collection<Report> answers) {
     if (fleet != null
-        && !fleet.mayBootstrap()
+        && fleet.neverBootstraps()
         && keepers.values().stream().noneMatch(Inquiries::votes)) {
-      String name = options.settings().nameOf("bootstrap");
       return Optional.of(
-          (fleet.neverBootstraps()
-                  ? name + " is false, and no host has data"
-                  : "fewer than three hosts could found a second cluster beside one that has shrunk")
-              + ". Check that the volumes are mounted. Only for a new cluster, set "
-              + name
-              + " to true");
+          options.settings().nameOf("bootstrap")
+              + " is false, and no host has data. Check that the volumes are mounted. Only for a new"
+              + " cluster, remove that setting");
     }
     boolean isRestored = stored.isRestored() || answers.stream().anyMatch(Report::isRestored);
-    return stored.lackedByRestore(group).filter(it -> isRestored);
+    // One permit is enough, so the other hosts follow the first that has created its log.
+    boolean hasBegun =
+        answers.stream()
+            .map(it -> it.entries().get(group))
+            .anyMatch(it -> it != null && it.state() == Report.State.EMPTY);
+    return stored
+        .lackedByRestore(group)
+        .filter(it -> isRestored)
+        .or(() -> hasBegun ? Optional.empty() : founders.whyUnpermitted());
   }
 
   private static boolean votes(GroupKeeper keeper) {

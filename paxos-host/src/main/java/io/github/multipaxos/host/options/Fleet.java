@@ -28,7 +28,7 @@ public final class Fleet {
   private final String template;
   private final int self;
   private final @Nullable Path file;
-  private final Optional<Boolean> bootstrap;
+  private final boolean neverBootstraps;
   private volatile int size;
   private volatile Optional<String> problem = Optional.empty();
 
@@ -38,9 +38,7 @@ public final class Fleet {
         key -> key.matches("(groups\\..*\\.)?(id|members|join|join-as|generation|lost|existing)"),
         "contradicts "
             + settings.nameOf("fleet.address")
-            + ", because a fleet finds its own members; remove it. To found no cluster, set "
-            + settings.nameOf("bootstrap")
-            + " to false");
+            + ", because a fleet finds its own members; remove it");
     template =
         settings
             .get("fleet.address", Fleet::requireTemplate)
@@ -49,7 +47,7 @@ public final class Fleet {
         settings
             .get("fleet.self", it -> hostNamed(it, template))
             .orElseThrow(() -> missing(settings, "fleet.self", "kv-2, the name of the pod"));
-    bootstrap = settings.get("bootstrap", Values::bool);
+    neverBootstraps = !settings.get("bootstrap", Values::bool).orElse(true);
     file = settings.path("fleet.size-file").orElse(null);
     if (file == null) {
       size =
@@ -137,13 +135,9 @@ public final class Fleet {
     return IntStream.rangeClosed(1, size).boxed().toList();
   }
 
-  /** Returns whether hosts that vote in no group may found one (rule F3). */
-  public boolean mayBootstrap() {
-    return bootstrap.orElse(size >= 3);
-  }
-
+  /** Returns whether hosts that vote in no group must not found one, even with a permit (F3). */
   public boolean neverBootstraps() {
-    return !bootstrap.orElse(true);
+    return neverBootstraps;
   }
 
   public Member self() {

@@ -101,12 +101,14 @@ public final class DataDirectoryFiles {
   /**
    * Returns whether the file is ignored when checking that the directory for a new log is empty.
    * Hidden files are ignored, because volume mounts and file managers create them. So are the notes
-   * and the other groups of a host, which may be there before its main group.
+   * and the other groups of a host, which may be there before its main group, and the file that
+   * permits the founding of a cluster.
    */
   public static boolean isIgnored(String name) {
     return name.startsWith(".")
         || name.equals(LogFormat.GROUPS)
         || name.equals(LogFormat.HOST)
+        || name.equals(LogFormat.NEW_CLUSTER)
         || SYSTEM_FILES.contains(name);
   }
 

@@ -48,6 +48,9 @@ public final class LogFormat {
   /** The subdirectory in which a host keeps its own notes. */
   public static final String HOST = "host";
 
+  /** The file with which an operator permits the founding of a cluster. */
+  public static final String NEW_CLUSTER = "new-cluster";
+
   /** The suffix of temporary files, which are deleted when the log is opened. */
   public static final String UNFINISHED = ".tmp";
 

@@ -230,7 +230,6 @@ class ChartIT {
     "replica=5, replica",
     "replicas=0, replicas",
     "replicas=16, replicas",
-    "replicas=1, bootstrap=true",
     "program=redis, coordination-server",
     "port=7001, choose another port",
     "address=db-{}.db:7001, must begin with kv-{}.kv",

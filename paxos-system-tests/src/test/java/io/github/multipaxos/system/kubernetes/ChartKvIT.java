@@ -27,6 +27,7 @@ class ChartKvIT extends Procedures {
     String notes = release.install("--set=nameCacheSeconds=0").orFail();
     assertThat(notes + release.run("helm get manifest kv").orFail())
         .doesNotContain("kind: Secret", release.secret("kv-passwords", "clients"));
+    release.found(notes);
 
     try (Load load = new Load(release, new KvClient(release))) {
       load.check(3);
@@ -40,6 +41,7 @@ class ChartKvIT extends Procedures {
   void keepsItsKeysThroughAnUpgradeFromAnEarlierChart() throws Exception {
     release.addMachines(3);
     release.installFrom("e21705e9", "nameCacheSeconds=0").orFail();
+    release.permitFounding("touch /data/kv/new-cluster");
 
     try (Load load = new Load(release, new KvClient(release))) {
       load.check(3);
@@ -87,6 +89,7 @@ class ChartKvIT extends Procedures {
     Path earlier = Path.of("src/test/resources/kubernetes/without-fleet.yml");
     String founding = Files.readString(earlier).replace("\"false\"", "\"true\"");
     release.run("kubectl apply -f", release.write("founding.yml", founding)).orFail();
+    release.permitFounding("touch /data/kv/new-cluster");
 
     try (Load load = new Load(release, new KvClient(release))) {
       load.check(3);

@@ -76,6 +76,16 @@ class DeployingPageTest {
   }
 
   @Test
+  void foundsTheClusterAsTheNotesOfTheChartDo() throws IOException {
+    assertThat(find("(?m)^ *kubectl exec bank-0 (.*)", read(DEPLOYING)))
+        .containsExactly("-- touch /data/paxos/new-cluster");
+    assertThat(Programs.CHART.resolve("templates/NOTES.txt"))
+        .content()
+        .contains("-0 -- touch {{ include \"multipaxos.data\" . }}/new-cluster");
+    assertThat(Programs.CHART.resolve("templates/_names.tpl")).content().contains("/data/paxos");
+  }
+
+  @Test
   void showsTheCommandsOfKubectlThatTheTestsRun() throws IOException {
     String procedures = read(DEPLOYING).replace("bank", "kv");
     StringBuilder tests = new StringBuilder();
@@ -84,7 +94,7 @@ class DeployingPageTest {
     }
 
     // The tests pass a patch and the names of pods as further arguments.
-    assertThat(find("(?m)^ *(kubectl .*?)(?: '.*| (?:data-)?kv-2)?$", procedures))
+    assertThat(find("(?m)^ *(kubectl (?!exec ).*?)(?: '.*| (?:data-)?kv-2)?$", procedures))
         .isNotEmpty()
         .allSatisfy(command -> assertThat(tests).contains("run(\"" + command + "\""));
   }

@@ -22,7 +22,7 @@ abstract class Procedures extends OnControlPlane {
 
   final void install(Object... options) {
     release.addMachines(5);
-    release.install(options).orFail();
+    release.found(release.install(options).orFail());
   }
 
   final void change(Load.Client client, String nextImage) {

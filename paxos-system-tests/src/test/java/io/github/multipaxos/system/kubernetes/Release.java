@@ -3,6 +3,7 @@ package io.github.multipaxos.system.kubernetes;
 import static io.github.multipaxos.system.kubernetes.ControlPlane.objects;
 import static io.github.multipaxos.system.kubernetes.ControlPlane.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.system.kubernetes.Programs.Result;
 import io.github.multipaxos.testkit.process.Child;
@@ -16,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.json.JSONObject;
@@ -66,6 +69,23 @@ final class Release implements AutoCloseable {
 
   Result install(Object... options) {
     return run("helm install kv", withChart(options));
+  }
+
+  /** Founds a new cluster with the command in the notes of an installation. */
+  void found(String notes) {
+    Matcher command = Pattern.compile("kubectl .* exec kv-0 -- (.*)").matcher(notes);
+    assertThat(command.find()).as(notes).isTrue();
+    permitFounding(command.group(1));
+  }
+
+  /** Runs a command in the first pod, once that has asked for the file which founds a cluster. */
+  void permitFounding(String command) {
+    Waits.until("a pod that waits", () -> text(status(0), "/reasons").contains("new-cluster"));
+    try {
+      pod(0).exec(command).orFail();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Installs the chart as it was at an earlier commit. */

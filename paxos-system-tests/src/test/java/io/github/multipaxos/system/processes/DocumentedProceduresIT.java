@@ -317,15 +317,11 @@ class DocumentedProceduresIT {
     assertThat(code).as(old.output()).isOne();
   }
 
-  /** Leaves a running bank in which Bob has 30, and whose files have the setting existing. */
+  /** Leaves a running bank in which Bob has 30. */
   private void found() throws IOException {
     start(a, b, c);
     Stream.of(a, b, c).forEach(Machine::awaitReady);
     requireBob(30);
-    try (Section steps = new Section(MEMBERS, "Found a cluster once")) {
-      String existing = steps.next("properties");
-      Stream.of(a, b, c).forEach(it -> it.set(existing));
-    }
   }
 
   private void turnTlsOn() throws IOException {
