@@ -22,7 +22,10 @@ import java.util.function.Function;
  */
 public interface Codec<T> {
 
-  /** Encodes a command. The node does not copy the returned array, so do not modify or reuse it. */
+  /**
+   * Encodes a command. The library copies what it keeps, so the array may be a part of the command,
+   * or one that the next call on this thread fills again.
+   */
   byte[] encode(T command);
 
   /**
@@ -121,10 +124,7 @@ public interface Codec<T> {
         bytes -> StandardCharsets.UTF_8.decode(bytes).toString());
   }
 
-  /**
-   * Returns a codec for commands that are byte arrays already. Do not modify an array after you
-   * have proposed it.
-   */
+  /** Returns a codec for commands that are byte arrays already. */
   static Codec<byte[]> bytes() {
     return of(
         array -> array,

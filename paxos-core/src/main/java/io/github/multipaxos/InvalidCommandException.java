@@ -17,15 +17,16 @@ public final class InvalidCommandException extends IllegalArgumentException {
   }
 
   /**
-   * Encodes a command. Exceptions of other classes than those below are thrown as they are, because
-   * the application may catch them.
+   * Encodes a command into an array that neither the command nor the codec shares. Exceptions of
+   * other classes than those below are thrown as they are, because the application may catch them.
    *
    * @throws InvalidCommandException if the codec returns null, overflows the stack, or throws a
    *     {@link NullPointerException} or a plain {@link IllegalArgumentException}
    */
   public static <C> byte[] encodeOrThrow(Codec<C> codec, C command) {
     try {
-      return Objects.requireNonNull(codec.encode(command), "encode() of the codec returned null");
+      return Objects.requireNonNull(codec.encode(command), "encode() of the codec returned null")
+          .clone();
     } catch (IllegalArgumentException e) {
       throw e.getClass() == IllegalArgumentException.class ? new InvalidCommandException(e) : e;
     } catch (NullPointerException | StackOverflowError e) {

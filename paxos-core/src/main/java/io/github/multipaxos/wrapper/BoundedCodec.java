@@ -29,10 +29,16 @@ public interface BoundedCodec<T> extends Codec<T> {
     return codec instanceof BoundedCodec<T> own ? own.decodeWhole(bytes) : codec.decode(bytes);
   }
 
-  /** Works like {@link #encodeWithin}. Any other codec returns all bytes, however many they are. */
+  /**
+   * Works like {@link #encodeWithin}. The bytes of any other codec are copied, because the value or
+   * that codec may share their array. It returns all bytes, however many they are, but they are
+   * copied only within the limit.
+   */
   static <T> byte @Nullable [] tryEncode(Codec<T> codec, T value, int maxBytes) {
-    return codec instanceof BoundedCodec<T> bounded
-        ? bounded.encodeWithin(value, maxBytes)
-        : Objects.requireNonNull(codec.encode(value), "encode() returned null");
+    if (codec instanceof BoundedCodec<T> bounded) {
+      return bounded.encodeWithin(value, maxBytes);
+    }
+    byte[] bytes = Objects.requireNonNull(codec.encode(value), "encode() returned null");
+    return bytes.length <= maxBytes ? bytes.clone() : bytes;
   }
 }

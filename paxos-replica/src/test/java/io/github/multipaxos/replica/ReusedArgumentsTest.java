@@ -7,6 +7,7 @@ import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.table.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,42 @@ class ReusedArgumentsTest {
                 .start()) {
       refillOneList(remote);
       refillOneList(cluster.replica(2).client());
+    }
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // it is never compared
+  record Blob(byte[] bytes) {}
+
+  record Blobs(Table<Integer, Blob> records, Table<Integer, byte[]> arrays) {}
+
+  /** Changes the arrays that it has put and got. */
+  static final class Careless extends TableMachine<Blobs, Blob, Blob> {
+    @Override
+    public Blob apply(Blob command, Moment at) {
+      state().records().put(1, command);
+      state().arrays().put(1, command.bytes());
+      command.bytes()[0] = -1;
+      state().records().get(1).bytes()[0] = -2;
+      state().arrays().get(1)[0] = -3;
+      return state().records().get(1);
+    }
+  }
+
+  @Test
+  void rowsShareNoArrayWithACommandOrAResult() throws IOException {
+    try (var cluster = TestCluster.start(Careless::new)) {
+      byte[] reused = {7};
+
+      CompletableFuture<Blob> result = cluster.propose(new Blob(reused));
+      reused[0] = -4;
+      assertThat(result.join().bytes()).containsExactly(7);
+      result.join().bytes()[0] = -5;
+
+      for (int id = 1; id <= 3; id++) {
+        Blobs state = cluster.replica(id).read(it -> it).join();
+        assertThat(state.records().get(1).bytes()).containsExactly(7);
+        assertThat(state.arrays().get(1)).containsExactly(7);
+      }
     }
   }
 

@@ -32,8 +32,7 @@ public final class Encodings<C> {
 
   /** Encodes a request, and throws as {@code propose} does if that fails. */
   public Bytes of(C request) {
-    byte[] bytes = InvalidCommandException.encodeOrThrow(codec, request);
-    return Bytes.wrap(isComplete ? bytes : bytes.clone()); // it may be an array of the request
+    return Bytes.wrap(InvalidCommandException.encodeOrThrow(codec, request));
   }
 
   /** Returns a request as a member would decode it; itself if that might be another one. */

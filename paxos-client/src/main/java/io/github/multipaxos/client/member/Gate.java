@@ -98,7 +98,7 @@ final class Gate<C, R, E> {
     if (span != null) {
       span.begin(sent);
     }
-    byte[] bytes = codec.encode(sent);
+    byte[] bytes = codec.encode(sent).clone(); // the codec may fill its array again
     ByteString logged = UnsafeByteOperations.unsafeWrap(bytes);
     onSize.accept(logged.size());
     boolean isCanonical = logged.equals(exec.getCommand());

@@ -124,7 +124,8 @@ public final class ParticipantMachine<C, R>
     } else if (!branches.accepts(request.ticket())) {
       return step(Outcome.STALE, "");
     }
-    List<Bytes> work = request.commands().stream().map(it -> Bytes.wrap(codec.encode(it))).toList();
+    List<Bytes> work =
+        request.commands().stream().map(it -> Bytes.wrap(codec.encode(it).clone())).toList();
     if (!branches.hasRoomFor(work)) {
       return step(branches.end(branch, Outcome.FULL), "");
     }

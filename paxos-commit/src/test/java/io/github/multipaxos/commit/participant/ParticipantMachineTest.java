@@ -105,6 +105,19 @@ class ParticipantMachineTest {
     return branch;
   }
 
+  @Test
+  void keepsPreparedWorkThoughTheCodecFillsItsArrayAgain() throws XAException {
+    ByteBuffer reused = ByteBuffer.allocate("-30 ann".length());
+    Codec<Change> reusing =
+        Codec.of(it -> reused.put(0, Change.CODEC.encode(it)).array(), Change.CODEC::decode);
+    machine = new ParticipantMachine<>(accounts, reusing);
+
+    resource.commit(prepared(DEBIT, new Change("bob", 100)), false);
+
+    assertThat(accounts.balance("ann")).isEqualTo(70);
+    assertThat(accounts.balance("bob")).isEqualTo(100);
+  }
+
   /** A resolver would send the decision again, and other resources have carried it out. */
   @Test
   void offersNoSkipOfADecision() throws XAException {

@@ -190,10 +190,12 @@ public final class Session<C, R> {
    * both cases the session stops retrying: if you pass the command to this method again, it gets a
    * new sequence number and is not deduplicated.
    *
-   * @param command must not change until the future completes, because each attempt encodes it
+   * @param command must not change until the future completes, because each attempt encodes it. A
+   *     command that is a byte array is copied
    */
+  @SuppressWarnings("unchecked") // the copy has the class of the command
   public CompletableFuture<R> exec(C command) {
-    Exec exec = new Exec(command);
+    Exec exec = new Exec(command instanceof byte[] array ? (C) array.clone() : command);
     queue.add(exec);
     return exec.result;
   }

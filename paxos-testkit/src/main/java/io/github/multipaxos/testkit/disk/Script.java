@@ -26,7 +26,7 @@ final class Script<C> {
   List<C> batch(int index) {
     while (batches.size() <= index) {
       batches.add(
-          Stream.generate(() -> codec.encode(command.apply(random)))
+          Stream.generate(() -> codec.encode(command.apply(random)).clone())
               .limit(random.between(2, 5))
               .toList());
     }
