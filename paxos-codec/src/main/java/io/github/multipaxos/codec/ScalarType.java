@@ -55,7 +55,7 @@ record ScalarType<T>(
     try {
       return reader.apply(in);
     } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
-      throw in.path().error("not a valid " + type.getSimpleName() + ": " + e.getMessage(), e);
+      throw in.path().error("not a valid " + type.getSimpleName()); // e may quote the value
     }
   }
 

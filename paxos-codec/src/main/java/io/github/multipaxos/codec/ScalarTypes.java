@@ -192,8 +192,7 @@ final class ScalarTypes {
     if (value < min || value > max) {
       throw in.path()
           .error(
-              value
-                  + " is not between "
+              "the number is not between "
                   + min
                   + " and "
                   + max
@@ -207,8 +206,7 @@ final class ScalarTypes {
     if (Double.compare((float) value, value) != 0) {
       throw in.path()
           .error(
-              value
-                  + " does not fit into a float; if the component was a double before, restore"
+              "the number does not fit into a float; if the component was a double before, restore"
                   + " that type");
     }
     return (float) value;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -183,11 +184,23 @@ class EvolutionTest {
     assertThat(convert(Amount.class, new Amount(5), Narrow.Amount.class).value()).isEqualTo(5);
     refuses(
         () -> convert(Amount.class, new Amount(1L << 40), Narrow.Amount.class),
-        "field Amount.value: 1099511627776 is not between -2147483648 and 2147483647",
+        "field Amount.value: the number is not between -2147483648 and 2147483647",
         "restore that type");
     refuses(
         () -> convert(Amount.class, new Amount(5), Text.Amount.class),
         "field Amount.value: expected a text, found an integer");
+  }
+
+  @Test
+  void refusesATextOfAnotherFormWithoutQuotingIt() {
+    record Stay(String zone) {}
+    final class Parsed {
+      record Stay(ZoneId zone) {}
+    }
+
+    assertThatThrownBy(() -> convert(Stay.class, new Stay("hunter 2"), Parsed.Stay.class))
+        .hasMessageEndingWith("field Stay.zone: not a valid ZoneId")
+        .hasNoCause();
   }
 
   @Test
@@ -200,7 +213,7 @@ class EvolutionTest {
     assertThat(convert(Amount.class, new Amount(0.5), Narrow.Amount.class).value()).isEqualTo(0.5f);
     refuses(
         () -> convert(Amount.class, new Amount(0.1), Narrow.Amount.class),
-        "0.1 does not fit into a float");
+        "Amount.value: the number does not fit into a float");
   }
 
   @Test

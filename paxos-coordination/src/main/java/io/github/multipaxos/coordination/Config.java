@@ -131,8 +131,9 @@ public final class Config<T> {
       return new Versioned<>(
           codec.decode(entry.getValue().asReadOnlyByteBuffer().slice()), entry.getVersion());
     } catch (RuntimeException e) {
+      String failure = e.getClass().getName(); // a watch logs the text, and e may quote the value
       throw new IllegalArgumentException(
-          "the value of '" + entry.getKey() + "' was not written with this codec: " + e, e);
+          "the value of '" + entry.getKey() + "' was not written with this codec: " + failure, e);
     }
   }
 

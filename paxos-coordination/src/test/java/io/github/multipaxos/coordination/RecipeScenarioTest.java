@@ -180,6 +180,13 @@ class RecipeScenarioTest {
           .hasCauseInstanceOf(NotHeldException.class);
       assertThatThrownBy(client.config(Codec.longs()).get("k")::join)
           .hasMessageContaining("'k' was not written with this codec");
+      Codec<Boolean> quoting =
+          Codec.of(
+              it -> new byte[0],
+              bytes -> {
+                throw new IllegalStateException("hunter2");
+              });
+      assertThatThrownBy(client.config(quoting).get("k")::join).hasMessageNotContaining("hunter2");
       assertThat(config.ifHeld(acquire(client, "a")).compareAndDelete("k", last).join()).isTrue();
       assertThat(config.delete("k").join()).isFalse();
       assertThat(
