@@ -37,14 +37,15 @@ public interface Codec<T> {
   T decode(ByteBuffer bytes);
 
   /**
-   * Returns what operators see of a command that has stopped the node or was {@linkplain
-   * PaxosNode.Builder#skipCommands skipped}. The node shortens the text. The default is the
-   * command's {@code toString()}; override one of the two to hide secrets.
+   * Returns what the log and the status show of a command that hangs, has stopped the node or was
+   * {@linkplain PaxosNode.Builder#skipCommands skipped}. The node shortens the text, and adds the
+   * size. The default is only the name of the command's class, because its values may be secrets.
    *
    * @since 0.1.0
    */
   default String describe(T command) {
-    return command instanceof byte[] bytes ? bytes.length + " bytes" : String.valueOf(command);
+    Class<?> type = command.getClass();
+    return type.isAnonymousClass() ? type.getName() : type.getSimpleName();
   }
 
   /**

@@ -38,8 +38,8 @@ public final class SkippedCommand {
   }
 
   /**
-   * Returns the beginning of the command, as its codec {@linkplain Codec#describe shows} it. An
-   * {@linkplain PaxosNode#erase erasure} replaces it by {@code (erased)}.
+   * Returns what the codec {@linkplain Codec#describe shows} of the command, and its size. An
+   * {@linkplain PaxosNode#erase erasure} replaces the text by {@code (erased)}.
    */
   public String description() {
     return description;

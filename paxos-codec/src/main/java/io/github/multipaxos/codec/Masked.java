@@ -21,8 +21,8 @@ import java.lang.annotation.Target;
  * <p><b>It is no encryption. Backups, snapshots and the log keep the value</b>, and {@code paxos
  * export} and {@code paxos log dump} print it. The results of your commands and queries have it
  * too, also over HTTP, and so does the {@code toString()} of the record unless you override that.
- * The sizes of tables, indexes and pages still count it. Texts of the status that may quote a
- * command or an exception are withheld from the read password, but not from the full one.
+ * The sizes of tables, indexes and pages still count it. Texts of the status that may quote an
+ * exception of your code are withheld from the read password, but not from the full one.
  *
  * <ul>
  *   <li>A key of a table or of deadlines is always shown, so a machine with a masked component in

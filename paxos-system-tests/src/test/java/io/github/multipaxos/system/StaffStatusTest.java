@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The status quotes no command and no exception to the read password (rule SV13). */
 class StaffStatusTest {
   private static final String SECRET = "hunter2";
+  private static final String NAMED = "Key \\(\\d+ bytes\\)";
   private static final String FULL = "for-the-operators";
   private static final String READ = "for-support-staff";
 
@@ -82,7 +83,12 @@ class StaffStatusTest {
       skip = advice.group(1);
     }
     try (var member = start(Map.of("skip-commands", skip))) {
-      assertOnlyOperatorsSee(member, List.of("/status", "/status.txt"));
+      for (String path : List.of("/status", "/status.txt")) {
+        assertThat(get(member, path, FULL)).containsPattern(NAMED).doesNotContain(SECRET);
+        assertThat(get(member, path, READ))
+            .doesNotContainPattern(NAMED)
+            .contains("not shown with the read password");
+      }
     }
   }
 }

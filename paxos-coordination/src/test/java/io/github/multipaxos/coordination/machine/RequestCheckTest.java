@@ -23,6 +23,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class RequestCheckTest {
 
+  @Test
+  void theLogNamesOnlyTheOperationOfARequest() {
+    Request request =
+        Request.newBuilder().setName("reset/hunter2").setPut(Request.Put.newBuilder()).build();
+
+    assertThat(CoordinationService.SERVICE.requests().describe(request)).isEqualTo("PUT");
+  }
+
   private static Request ids(int count) {
     return Request.newBuilder()
         .setReserveIds(Request.ReserveIds.newBuilder().setCount(count))

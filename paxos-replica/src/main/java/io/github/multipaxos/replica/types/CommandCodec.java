@@ -209,6 +209,14 @@ public final class CommandCodec implements Codec<Object> {
     }
   }
 
+  /** The library's own commands have no values of users, except for the idempotency key. */
+  @Override
+  public String describe(Object command) {
+    return command instanceof Removal || command instanceof MigrationStep
+        ? command.toString()
+        : own.describe(Keyed.inner(command));
+  }
+
   @Override
   public Set<String> names() {
     Set<String> names = new TreeSet<>(own.names());

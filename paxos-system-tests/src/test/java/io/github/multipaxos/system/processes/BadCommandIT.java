@@ -200,7 +200,9 @@ class BadCommandIT {
         List<Child> second =
             startAll(variables, Map.of(inRunbook("`(PAXOS_\\w+)=VALUE`"), valueIn(error)));
 
-        assertThat(error).contains("/ by zero").containsPattern("The command: sequence .*, 0\\. ");
+        assertThat(error)
+            .contains("/ by zero")
+            .containsPattern("The command: sequence .*, \\w+ \\(\\d+ bytes\\)\\. ");
         assertThat(bad.handle((it, e) -> e).join())
             .isInstanceOfSatisfying(
                 Coded.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.COMMAND_SKIPPED))

@@ -386,7 +386,7 @@ public final class BadCommands<C> {
 
   private String describe(int size, Supplier<C> command) {
     try {
-      return bounded(codec.describe(command.get()));
+      return bounded(codec.describe(command.get())) + " (" + size + " bytes)";
     } catch (Throwable e) { // also a fatal one: the way out must not depend on the bad command
       return size + " bytes that the codec cannot show";
     }
