@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class RowsType implements StoredType {
 
   private final RowCodec codec;
+  private final boolean isSecret;
   private final StoredRows empty;
 
   /** The type that a RecordMachine has in this place, which gives the names. */
@@ -28,7 +29,8 @@ final class RowsType implements StoredType {
    */
   private record Captured(StoredRows rows, @Nullable ValuePath uses) {}
 
-  RowsType(RowCodec codec, Function<RowFormat, StoredRows> store) {
+  RowsType(RowCodec codec, Function<RowFormat, StoredRows> store, boolean isSecret) {
+    this.isSecret = isSecret;
     this.codec = codec;
     this.empty = store.apply(codec);
     this.plain =
@@ -104,14 +106,15 @@ final class RowsType implements StoredType {
     String message = String.valueOf(failure.getMessage());
     Throwable cause = failure.getCause();
     String quoted = cause == null ? null : cause.getMessage();
-    if (quoted != null && !quoted.isEmpty() && Secrets.areIn(codec.value())) {
+    if (quoted != null && !quoted.isEmpty() && (isSecret || Secrets.areIn(codec.value()))) {
       message = message.replace(quoted, Secrets.MASK);
     }
     return new IllegalArgumentException(message + where, failure);
   }
 
   private String inRow(Object key) {
-    return " (in the row " + Difference.text(key) + " of " + codec.place() + ")";
+    String shown = isSecret ? Secrets.MASK : Difference.text(key);
+    return " (in the row " + shown + " of " + codec.place() + ")";
   }
 
   private static Object present(StoredType type, CborReader in) {

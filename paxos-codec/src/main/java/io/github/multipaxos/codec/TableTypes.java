@@ -136,7 +136,8 @@ final class TableTypes {
   }
 
   /** Returns the stored form of a component of the state. */
-  StoredType component(Declared declared, String name, String place, TypeResolver resolver) {
+  StoredType component(
+      Declared declared, String name, String place, boolean isSecret, TypeResolver resolver) {
     Kind kind = KINDS.get(declared.raw());
     List<Declared> arguments = declared.arguments();
     if (declared.raw() == Tokens.class) {
@@ -177,7 +178,8 @@ final class TableTypes {
             resolver.resolve(key, place),
             resolver.resolve(value, place),
             changes),
-        empty);
+        empty,
+        isSecret);
   }
 
   private static String replacement(Class<?> type) {

@@ -419,9 +419,10 @@ final class TypeResolver {
       nulls = Element.Nulls.KOTLIN;
     }
     OptionalKind optional = OptionalKind.of(declared.raw());
+    boolean isSecret = annotated(component, Masked.class).isAnnotationPresent(Masked.class);
     StoredType type;
     if (tables != null && tables.isState(owner.raw())) {
-      type = tables.component(declared, name, place, this);
+      type = tables.component(declared, name, place, isSecret, this);
     } else {
       type =
           optional == null ? resolve(declared, place) : optional.valueType(declared, this, place);
@@ -440,7 +441,7 @@ final class TypeResolver {
         new Element(type, nulls),
         optional,
         value == null ? whenMissing : parse(value.value(), type, whenMissing, place),
-        annotated(component, Masked.class).isAnnotationPresent(Masked.class));
+        isSecret);
   }
 
   /** Kotlin puts the annotations of a component only on its field. */

@@ -14,6 +14,7 @@ import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -304,6 +305,30 @@ class MaskedRowsTest {
 
     assertThatThrownBy(() -> new RowMember<>(new Strict(), data, DEVELOPMENT).close())
         .hasMessageContaining("NumberFormatException: ***")
+        .hasMessageNotContaining(SECRET);
+  }
+
+  static final class ByToken extends TableMachine<ByToken.State, String, Boolean> {
+    record State(Table<String, String> uses) {}
+
+    @Override
+    public Boolean apply(String token, Moment at) {
+      return state().uses().put(token, token) == null;
+    }
+  }
+
+  static final class ByHiddenToken extends Idle<ByHiddenToken.State> {
+    record State(@Masked Table<String, Long> uses) {}
+  }
+
+  @Test
+  void aFailedRestoreQuotesNoKeyOfAMaskedTable() throws IOException {
+    ByToken earlier = new ByToken();
+    earlier.apply(SECRET, new Moment(1, 0));
+    var snapshot = new ByteArrayInputStream(bytesOf(earlier));
+
+    assertThatThrownBy(() -> new ByHiddenToken().restore(snapshot))
+        .hasMessageContaining("in the row *** of State.uses")
         .hasMessageNotContaining(SECRET);
   }
 }

@@ -57,5 +57,11 @@ public record Schema<S>(
       String place,
       @Nullable StoredRows empty,
       Function<Object, @Nullable Object> getter,
-      boolean isSecret) {}
+      boolean isSecret) {
+
+    /** Returns what the log and the status may show of one of its keys. */
+    public Object shown(Object key) {
+      return isSecret ? "***" : key;
+    }
+  }
 }

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica.run;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.replica.types.ValueText;
+import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ final class StalledTimers {
   /** What was seen longer ago than this comes from a replay, and may have ended since. */
   private static final long RECENT_MILLIS = 30_000;
 
-  private record Name(String component, Object key) {}
+  private record Name(Schema.Part component, Object key) {}
 
   /**
    * A timer that has not advanced.
@@ -43,7 +44,7 @@ final class StalledTimers {
   }
 
   /** Notes a timer that has fired, and was then due again without a pause. */
-  void onLeftDue(String component, Store.Timer fired, long deadlineMillis, Moment at) {
+  void onLeftDue(Schema.Part component, Store.Timer fired, long deadlineMillis, Moment at) {
     Name name = new Name(component, fired.key());
     Watched before = watched.get(name);
     if (before != null || watched.size() < MAX_WATCHED) {
@@ -88,9 +89,10 @@ final class StalledTimers {
             it ->
                 NodeWarning.of(
                     NodeWarning.TIMER_STALLED,
-                    ("for over a minute, %s with the key %s has scheduled itself for times that"
+                    ("for over a minute, a timer of %s with the key %s has scheduled itself for times that"
                             + " have passed. Unless this job will end, cancel the timer with a"
                             + " command, and refuse periods that are too short")
-                        .formatted(it.component, ValueText.quote(it.key))));
+                        .formatted(
+                            it.component.place(), ValueText.quote(it.component.shown(it.key)))));
   }
 }

@@ -197,7 +197,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
             outcome.rows(),
             nanos,
             failed == null ? null : failed.cause(),
-            failed == null ? null : failed.key(),
+            failed == null ? null : transactions.part(step.migration().table()).shown(failed.key()),
             true),
         at);
     return (long) outcome.rows();

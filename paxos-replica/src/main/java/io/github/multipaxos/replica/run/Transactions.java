@@ -54,7 +54,7 @@ public final class Transactions<S> {
     void add(String call, Throwable cause, Moment at);
   }
 
-  private record Handler(String description, BiConsumer<Object, Moment> call) {}
+  private record Handler(String description, Schema.Part part, BiConsumer<Object, Moment> call) {}
 
   /** A snapshot that leads back to the transactions of its machine. */
   private record Captured<S>(Transactions<S> source, Snapshot content) implements Snapshot {
@@ -126,6 +126,11 @@ public final class Transactions<S> {
     return firing;
   }
 
+  /** Returns the component of the state that has a stored name. */
+  Schema.Part part(String name) {
+    return schema.parts().stream().filter(it -> it.name().equals(name)).findAny().orElseThrow();
+  }
+
   StalledTimers stalledTimers() {
     return stalled;
   }
@@ -190,7 +195,8 @@ public final class Transactions<S> {
               "%s has %d handlers; call onDue(%s, handler) once in the constructor"
                   .formatted(part.place(), its.size(), part.place().replace(".", "::")));
         }
-        handlers.put(deadlines, new Handler("a timer of " + part.place(), its.get(0).handler));
+        handlers.put(
+            deadlines, new Handler("a timer of " + part.place(), part, its.get(0).handler));
       }
     }
   }
@@ -314,7 +320,7 @@ public final class Transactions<S> {
       report(handler.description, ". The timer is parked", failure, at);
       move(timer, Timers.NONE);
     } else if (leftMillis <= at.timeMillis()) {
-      stalled.onLeftDue(handler.description, timer, isMoved ? at.timeMillis() + 1 : leftMillis, at);
+      stalled.onLeftDue(handler.part, timer, isMoved ? at.timeMillis() + 1 : leftMillis, at);
     }
     return failure == null && isMoved && calls.mayTimersRepeat();
   }
