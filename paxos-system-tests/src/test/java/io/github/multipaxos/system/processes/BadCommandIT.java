@@ -202,7 +202,7 @@ class BadCommandIT {
 
         assertThat(error)
             .contains("/ by zero")
-            .containsPattern("The command: sequence .*, \\w+ \\(\\d+ bytes\\)\\. ");
+            .containsPattern("The command: sequence .*, Long \\(\\d+ bytes\\)\\. ");
         assertThat(bad.handle((it, e) -> e).join())
             .isInstanceOfSatisfying(
                 Coded.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.COMMAND_SKIPPED))
@@ -213,7 +213,8 @@ class BadCommandIT {
           await().until(() -> showsAStoredSkip(page));
         }
         assertThat(PaxosTool.ask(pages.get(0), directory, "status"))
-            .anyMatch(Pattern.compile(inRunbook("shows `(\\w+:)`") + " slot .*, 0").asPredicate());
+            .anyMatch(
+                Pattern.compile(inRunbook("shows `(\\w+:)`") + " slot .*, Long ").asPredicate());
         second.forEach(Child::kill);
         first = startAll(variables, Map.of());
       }

@@ -370,7 +370,9 @@ class SkippedCommandsTest {
     many.restart(settingIn(error), 1, 2, 3);
 
     assertThat(CommandName.parseAll(settingIn(error))).hasSize(12);
-    assertThat(error).contains("10 later commands", "!5 with ArithmeticException");
+    assertThat(error)
+        .contains("10 later commands")
+        .containsPattern("!5 \\(2 bytes\\) at slot \\d+ with ArithmeticException");
     assertThat(List.of(1, 2, 3)).allMatch(id -> textOf(many, id).equals("ab".repeat(6)));
   }
 

@@ -13,6 +13,7 @@ import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
 import io.github.multipaxos.testkit.simulation.engine.TimelineThreads;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,25 @@ import java.util.function.IntFunction;
 
 /** Replicas of {@link Notes} in virtual time, with the real log on simulated disks. */
 final class NotesCluster {
+
+  /** Shows a whole command, so that an erasure has a text to drop. */
+  private static final Codec<String> QUOTING =
+      new Codec<>() {
+        @Override
+        public byte[] encode(String command) {
+          return Codec.strings().encode(command);
+        }
+
+        @Override
+        public String decode(ByteBuffer bytes) {
+          return Codec.strings().decode(bytes);
+        }
+
+        @Override
+        public String describe(String command) {
+          return command;
+        }
+      };
 
   static final String SECRET = "secret-of-ann";
 
@@ -52,7 +72,7 @@ final class NotesCluster {
   private PaxosNode.Builder<String, Integer> builder(int id) {
     Notes machine = machines.apply(id);
     running.put(id, machine);
-    return machine == null ? PaxosNode.witness() : PaxosNode.builder(machine, Codec.strings());
+    return machine == null ? PaxosNode.witness() : PaxosNode.builder(machine, QUOTING);
   }
 
   NotesCluster found() {

@@ -300,7 +300,8 @@ public final class BadCommands<C> {
       note.append("In a trial without it, ").append(all.size() - 1);
       note.append(" later commands have failed too, and the setting names them: ");
       for (Failure later : all.subList(1, Math.min(all.size(), MAX_SHOWN + 1))) {
-        note.append(later.advice.command()).append(" with ");
+        note.append(later.advice.command()).append(" at slot ").append(later.place.slot());
+        note.append(" with ");
         note.append(later.thrown.getClass().getSimpleName()).append("; ");
       }
       note.replace(note.length() - 2, note.length(), all.size() > MAX_SHOWN + 1 ? "; … " : ". ");
