@@ -26,8 +26,8 @@ public interface Snapshot {
    * an {@code ObjectOutputStream}, flush that stream before you return. Bytes left in its buffer
    * are missing from the snapshot, and cannot be recovered once the log has been compacted.
    *
-   * @throws IOException if {@code out} throws it. The snapshot is then discarded; the log still
-   *     holds the commands
+   * @throws IOException if {@code out} throws it. The snapshot is then discarded, also if this
+   *     method hides the exception; the log still holds the commands
    */
   void writeTo(OutputStream out) throws IOException;
 }

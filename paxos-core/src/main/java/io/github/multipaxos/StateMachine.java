@@ -224,7 +224,7 @@ public interface StateMachine<C, R> {
    * snapshot has been verified. A node without a {@link DiskState} votes during either call.
    *
    * @throws IOException if the snapshot cannot be read. The node then stops and reports the
-   *     exception's message
+   *     exception's message. It also stops if this method hides an exception of {@code in}
    */
   void restore(InputStream in) throws IOException;
 }

@@ -19,7 +19,6 @@ import io.github.multipaxos.node.state.names.TypeGaps.Kind;
 import io.github.multipaxos.wrapper.Sampler;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Comparator;
 import java.util.List;
@@ -237,7 +236,7 @@ public final class MachineSnapshots {
   }
 
   /** Restores the state of the application, which follows that of the library. */
-  void restore(Checkpoint library, InputStream in, DeletedCode deleted)
+  void restore(Checkpoint library, RestoreInput in, DeletedCode deleted)
       throws IOException, StateMachineFailure {
     Checkpoint.Written written = library.written();
     SnapshotContext context = SnapshotContext.ofRestore(mayDrop(own, library.names(), written));
@@ -253,6 +252,8 @@ public final class MachineSnapshots {
                 machine.restore(unclosable);
               } catch (IOException e) {
                 throw explained(e, written, context);
+              } finally {
+                in.rethrowFailure();
               }
               return in;
             });

@@ -10,7 +10,7 @@ import java.io.InputStream;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
-/** The stream that a state machine restores from. Reports progress to those who watch it. */
+/** The stream that a state machine restores from. Reports progress, and records a failure. */
 final class RestoreInput extends FilterInputStream {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
@@ -22,6 +22,7 @@ final class RestoreInput extends FilterInputStream {
   private final Activity activity;
   private final StartProgress start;
   private final BooleanSupplier isCancelled;
+  private final StreamFailure failure = new StreamFailure();
   private long unreported;
 
   /**
@@ -47,35 +48,49 @@ final class RestoreInput extends FilterInputStream {
 
   @Override
   public int read() throws IOException {
-    int next = in.read();
+    int next = (int) failure.call(in::read);
     onRead(next < 0 ? 0 : 1);
     return next;
   }
 
   @Override
   public int read(byte[] to, int offset, int length) throws IOException {
-    int count = in.read(to, offset, length);
+    int count = (int) failure.call(() -> in.read(to, offset, length));
     onRead(Math.max(0, count));
     return count;
   }
 
   @Override
   public long skip(long bytes) throws IOException {
-    long count = in.skip(bytes);
+    long count = failure.call(() -> in.skip(bytes));
     onRead(count);
     return count;
+  }
+
+  @Override
+  public int available() throws IOException {
+    return (int) failure.call(in::available);
+  }
+
+  /** Throws what this stream has thrown, whatever the state machine has made of it. */
+  void rethrowFailure() throws IOException {
+    failure.rethrow();
   }
 
   private void onRead(long count) throws IOException {
     unreported += count;
     if (unreported >= REPORT_BYTES) {
-      if (isCancelled.getAsBoolean()) {
-        throw new IOException("the node has stopped");
-      }
+      failure.run(this::requireRunning);
       progress.add(unreported);
       start.onRead(unreported);
       activity.progress();
       unreported = 0;
+    }
+  }
+
+  private void requireRunning() throws IOException {
+    if (isCancelled.getAsBoolean()) {
+      throw new IOException("the node has stopped");
     }
   }
 }

@@ -85,12 +85,14 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
       }
       return out -> {
         @Nullable ClassLoader writer = UserCode.contextClassLoader();
+        StreamFailure failure = new StreamFailure();
         userCode.snapshots().begin();
         try {
-          snapshot.writeTo(new WatchedOutput(out, userCode.snapshots()));
+          snapshot.writeTo(new WatchedOutput(out, userCode.snapshots(), failure));
         } finally {
           userCode.snapshots().end();
           userCode.clean(writer);
+          failure.rethrow(); // whatever the application has made of it
         }
       };
     } finally {
@@ -100,26 +102,38 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
 
   /**
    * Reports each write to the snapshot stream as progress, so that the watchdog does not consider
-   * the snapshot stalled.
+   * the snapshot stalled, and records a failure.
    */
   private static final class WatchedOutput extends FilterOutputStream {
     private final Activity writing;
+    private final StreamFailure failure;
 
-    WatchedOutput(OutputStream out, Activity writing) {
+    WatchedOutput(OutputStream out, Activity writing, StreamFailure failure) {
       super(out);
       this.writing = writing;
+      this.failure = failure;
     }
 
     @Override
     public void write(int value) throws IOException {
-      out.write(value);
+      failure.run(() -> out.write(value));
       writing.progress();
     }
 
     @Override
     public void write(byte[] bytes, int offset, int count) throws IOException {
-      out.write(bytes, offset, count);
+      failure.run(() -> out.write(bytes, offset, count));
       writing.progress();
+    }
+
+    @Override
+    public void flush() throws IOException {
+      failure.run(out::flush);
+    }
+
+    @Override
+    public void close() throws IOException {
+      failure.run(out::close);
     }
   }
 

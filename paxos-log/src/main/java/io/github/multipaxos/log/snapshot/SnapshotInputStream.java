@@ -78,14 +78,15 @@ public final class SnapshotInputStream extends InputStream {
 
   private boolean fill() throws IOException {
     if (!window.hasRemaining() && loaded < bytes) {
-      window.clear().limit((int) Math.min(WINDOW_BYTES, bytes - loaded));
-      int count = source.read(window, loaded);
-      if (count < window.limit()) {
+      int wanted = (int) Math.min(WINDOW_BYTES, bytes - loaded);
+      // The window stays empty if this fails, so that the next read returns no stale bytes.
+      int count = source.read(window.duplicate().clear().limit(wanted), loaded);
+      if (count < wanted) {
         throw new IOException(
             "the snapshot file is too short: " + (loaded + count) + " of " + bytes + " bytes");
       }
       loaded += count;
-      window.flip();
+      window.clear().limit(count);
     }
     return window.hasRemaining();
   }

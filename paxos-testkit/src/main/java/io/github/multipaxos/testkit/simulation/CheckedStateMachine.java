@@ -91,17 +91,19 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
       throw e;
     }
     return out -> {
-      DataOutputStream data = new DataOutputStream(out);
-      data.writeInt(taken);
+      Target target = new Target(out);
+      DataOutputStream data = new DataOutputStream(target);
       byte[] padding = new byte[snapshotPadding];
       Arrays.fill(padding, (byte) node.value()); // snapshots of one slot may differ between nodes
-      data.write(padding);
-      Target target = new Target(data);
       try {
-        inner.writeTo(new DataOutputStream(target));
+        data.writeInt(taken);
+        data.write(padding);
+        inner.writeTo(data);
       } catch (IOException | RuntimeException | Error e) {
         if (!target.hasFailed) {
           failSnapshot(taken, e);
+        } else if (e instanceof IOException && taken % 2 == 1) {
+          return; // hides the fault of the disk, as a PrintStream does
         }
         throw e;
       }
