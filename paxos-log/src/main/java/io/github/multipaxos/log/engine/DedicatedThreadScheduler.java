@@ -40,6 +40,7 @@ final class DedicatedThreadScheduler implements LogScheduler {
   private volatile @Nullable Thread writer;
   private @Nullable Work work;
   private String name = "paxos-log";
+  private long nextCheckNanos; // used by the writer thread
 
   DedicatedThreadScheduler(Duration idle) {
     this.idleNanos = idle.toNanos();
@@ -58,7 +59,9 @@ final class DedicatedThreadScheduler implements LogScheduler {
 
   private void run(Work work) {
     boolean isIdleReported = true;
+    nextCheckNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
     while (!stopping) {
+      checkIfDue(work);
       wakeRequested.set(false); // before the write, so that no append during it is missed
       if (write(work)) {
         isIdleReported = false;
@@ -66,10 +69,10 @@ final class DedicatedThreadScheduler implements LogScheduler {
         writtenElsewhere = false;
         isIdleReported = stayedIdleFor(idleNanos) && !writtenElsewhere;
         if (isIdleReported) {
-          idle(work);
+          betweenWrites(work::onIdle);
         }
       } else {
-        park();
+        park(work);
       }
     }
     while (write(work)) {
@@ -86,10 +89,17 @@ final class DedicatedThreadScheduler implements LogScheduler {
     }
   }
 
-  private void idle(Work work) {
+  private void checkIfDue(Work work) {
+    if (System.nanoTime() - nextCheckNanos >= 0) {
+      betweenWrites(work::checkFiles);
+      nextCheckNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
+    }
+  }
+
+  private void betweenWrites(Runnable task) {
     writing.lock();
     try {
-      work.onIdle();
+      task.run();
     } finally {
       writing.unlock();
     }
@@ -108,11 +118,12 @@ final class DedicatedThreadScheduler implements LogScheduler {
     return false;
   }
 
-  private void park() {
+  private void park(Work work) {
     parked = true;
     while (!wakeRequested.get() && !writtenElsewhere && !stopping) {
-      LockSupport.park(this);
+      LockSupport.parkNanos(this, nextCheckNanos - System.nanoTime());
       Thread.interrupted();
+      checkIfDue(work);
     }
     parked = false;
   }

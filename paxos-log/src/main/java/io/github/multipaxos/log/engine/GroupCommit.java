@@ -201,6 +201,17 @@ final class GroupCommit implements LogScheduler.Work {
     }
   }
 
+  @Override
+  public void checkFiles() {
+    try {
+      if (!hasFailed) {
+        writer.checkFiles();
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      fail(describe(e), e);
+    }
+  }
+
   /**
    * Syncs the log and writes a fence (a marker that all earlier data is durable). Does nothing if
    * the log already ends with a fence, is waiting for a new segment file, or has failed.
@@ -243,6 +254,9 @@ final class GroupCommit implements LogScheduler.Work {
   }
 
   private static String describe(Throwable e) {
+    if (e instanceof FileWatch.GoneException) {
+      return String.valueOf(e.getMessage());
+    }
     return e instanceof IOException
         ? "the log " + e.getMessage() + UNCERTAIN
         : "cannot write to the log: " + e + DEFECT;

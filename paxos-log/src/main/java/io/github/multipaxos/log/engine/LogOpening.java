@@ -168,14 +168,17 @@ final class LogOpening {
    */
   private AppendPath openAppends(
       IdentityFile identity, SegmentAllocator allocator, RecoveredLog found) throws IOException {
+    FileWatch files = new FileWatch(directory);
     SegmentWriter writer =
         new SegmentWriter(
             identity,
             allocator,
+            files,
             options,
             found,
             () -> setup.scheduler().runInBackground(allocator::fillReserve));
     resources.push(writer);
+    files.follow(found.segment().number());
     identity.increaseBoot(setup.randomNumbers().getAsLong(), found.segment().number());
 
     SharedMemory shared = setup.shared(); // then a backlog limits the queue, without blocking

@@ -23,6 +23,7 @@ final class SegmentWriter implements Closeable {
 
   private final IdentityFile identity;
   private final SegmentAllocator allocator;
+  private final FileWatch files;
   private final FileLogOptions options;
   private final Runnable requestReserve;
   private Segment active;
@@ -45,11 +46,13 @@ final class SegmentWriter implements Closeable {
   SegmentWriter(
       IdentityFile identity,
       SegmentAllocator allocator,
+      FileWatch files,
       FileLogOptions options,
       RecoveredLog found,
       Runnable requestReserve) {
     this.identity = identity;
     this.allocator = allocator;
+    this.files = files;
     this.options = options;
     this.requestReserve = requestReserve;
     this.active = found.segment();
@@ -120,9 +123,11 @@ final class SegmentWriter implements Closeable {
 
   private void beginSegment(int batchBytes) throws IOException {
     sync(); // even with UNSAFE_NO_SYNC: the next header states that all of this segment is durable
+    checkFiles(); // a busy log may leave a segment before the periodic check
     long number = active.number() + 1;
     Segment allocated = allocate(headerFor(number, batchBytes));
     try {
+      files.follow(number);
       identity.setLastSegment(number);
       active.close();
     } catch (IOException e) {
@@ -159,6 +164,11 @@ final class SegmentWriter implements Closeable {
   void seal(long nextBytes) {
     bytesAfterSeal = nextBytes;
     allocator.sealBefore(active.number() + 1);
+  }
+
+  /** Throws if the next start would not find what is written now. */
+  void checkFiles() throws FileWatch.GoneException {
+    files.check();
   }
 
   /** Syncs everything written so far. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -156,6 +157,11 @@ public final class DiskDirectory implements StorageDirectory {
     } catch (IOException | UnsupportedOperationException e) {
       return Long.MAX_VALUE;
     }
+  }
+
+  @Override
+  public BooleanSupplier watch(String name) throws IOException {
+    return FileKey.of(directory.resolve(name))::isGone;
   }
 
   @Override

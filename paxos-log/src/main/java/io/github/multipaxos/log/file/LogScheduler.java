@@ -7,10 +7,13 @@ import java.time.Duration;
  * those of a host. A simulator runs them on its only thread, at times that it chooses, and can
  * therefore repeat a run exactly.
  *
- * <p>Calls of {@link Work#writePending} and {@link Work#onIdle} never overlap, and each sees the
- * effects of the previous one.
+ * <p>Calls of the methods of {@link Work} never overlap, and each sees the effects of the previous
+ * one.
  */
 public interface LogScheduler {
+
+  /** The time between two calls of {@link Work#checkFiles}. */
+  Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   /**
    * Starts the scheduler, which from then on calls {@code work} to write pending appends and to do
@@ -73,5 +76,11 @@ public interface LogScheduler {
      * maintenance writes, which would otherwise delay appends.
      */
     void onIdle();
+
+    /**
+     * Called periodically, whether the log is busy, idle or stalled. A simulator need not call it,
+     * because no other program deletes its files.
+     */
+    default void checkFiles() {}
   }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** A flat directory of files. Names are plain file names, never paths. */
 public interface StorageDirectory {
@@ -41,6 +42,14 @@ public interface StorageDirectory {
   /** Returns how many more bytes fit on the disk; {@link Long#MAX_VALUE} if that is unknown. */
   default long usableBytes() {
     return Long.MAX_VALUE;
+  }
+
+  /**
+   * Returns a test of whether an open file has lost its name since this call: another program has
+   * deleted, moved or replaced the file or the directory.
+   */
+  default BooleanSupplier watch(String name) throws IOException {
+    return () -> false;
   }
 
   /** Renames a file atomically, and replaces any file that has the new name. */

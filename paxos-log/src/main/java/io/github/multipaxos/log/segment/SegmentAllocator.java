@@ -522,13 +522,22 @@ public final class SegmentAllocator {
       while (!reserves.isEmpty()) {
         Reserve reserve = reserves.remove();
         reserve.file().close();
-        directory.delete(reserve.name());
+        deleteQuietly(reserve.name());
       }
       while (!closedReserves.isEmpty()) {
-        directory.delete(closedReserves.remove());
+        deleteQuietly(closedReserves.remove());
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  /** The other spare files must be closed even if the directory is gone. */
+  private void deleteQuietly(String name) {
+    try {
+      directory.delete(name);
+    } catch (IOException e) { // the next start deletes it
+      LOG.debug("cannot delete a reserve file={}", directory.pathOf(name), e);
     }
   }
 }

@@ -47,6 +47,19 @@ final class PooledScheduler implements LogScheduler {
   @Override
   public void start(String name, Work work) {
     this.work = work;
+    checkFilesLater();
+  }
+
+  private void checkFilesLater() {
+    after(CHECK_INTERVAL.toNanos(), () -> submit(writes, () -> run(writing, this::checkFiles)));
+  }
+
+  private void checkFiles() {
+    Work current = work;
+    if (current != null) {
+      checkFilesLater();
+      current.checkFiles();
+    }
   }
 
   @Override

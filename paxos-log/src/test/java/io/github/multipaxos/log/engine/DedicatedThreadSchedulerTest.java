@@ -23,6 +23,7 @@ class DedicatedThreadSchedulerTest {
   private final Queue<Thread> turned = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Thread> firstTurn = new CompletableFuture<>();
   private final AtomicInteger idled = new AtomicInteger();
+  private final AtomicInteger checked = new AtomicInteger();
   private final AtomicInteger overlapping = new AtomicInteger();
 
   private final LogScheduler.Work work =
@@ -45,6 +46,11 @@ class DedicatedThreadSchedulerTest {
           assertThat(overlapping.incrementAndGet()).isEqualTo(1);
           idled.incrementAndGet();
           overlapping.decrementAndGet();
+        }
+
+        @Override
+        public void checkFiles() {
+          checked.incrementAndGet();
         }
       };
 
@@ -77,6 +83,22 @@ class DedicatedThreadSchedulerTest {
     threads.writeNow();
 
     await().until(() -> idled.get() == 1);
+  }
+
+  @Test
+  void checksTheFilesOfALogThatIsNeverIdle() {
+    waiting.add(this::stayBusy);
+
+    threads.wake();
+
+    await().until(() -> checked.get() > 0);
+  }
+
+  private void stayBusy() {
+    if (checked.get() == 0 && turned.size() < 20_000) {
+      LockSupport.parkNanos(1_000_000);
+      waiting.add(this::stayBusy);
+    }
   }
 
   /** A running write continues, and the log's own thread does the next one. */

@@ -9,8 +9,10 @@ import io.github.multipaxos.concurrent.SharedPool;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.TestRecords;
+import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,6 +87,22 @@ class SharedLogsTest {
     }
     timer.shutdownNow();
     pools.forEach(SharedPool::close);
+  }
+
+  @Test
+  void stopsOnlyTheIdleLogWhoseSegmentIsDeleted(@TempDir Path data) throws IOException {
+    CompletableFuture<String> failure = new CompletableFuture<>();
+    for (String group : List.of("intact", "lost")) {
+      FileLog log = logs.in(group, data.resolve(group), OPTIONS);
+      opened.add(log);
+      log.open(CLUSTER, NODE, Set.of(NODE), record -> {}, (why, cause) -> failure.complete(why));
+    }
+
+    Files.delete(data.resolve("lost").resolve(LogFormat.segmentName(1)));
+
+    awaitWatched(failure);
+    assertThat(failure.join()).contains(data.resolve("lost") + " has lost its file");
+    awaitWatched(append(opened.get(0), 1, 1));
   }
 
   @Test
