@@ -16,6 +16,9 @@ import java.util.Set;
  */
 public interface FileSnapshots {
 
+  /** Begins the name of a work directory that is kept, with what a store had before a restore. */
+  String EARLIER_STORE = "earlier-store-";
+
   /** Returns the implementation for a store. */
   static FileSnapshots of(SnapshotStore store) {
     return store instanceof FileSnapshots own ? own : new CopiedFiles(store);

@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -90,7 +91,7 @@ public final class FileTrees {
   public static Path place(Path directory, String name) throws IOException {
     Path path = directory.resolve(name);
     if (name.contains("/")) {
-      Files.createDirectories(path.getParent());
+      OwnerOnly.createDirectories(Objects.requireNonNull(path.getParent()));
     }
     return path;
   }

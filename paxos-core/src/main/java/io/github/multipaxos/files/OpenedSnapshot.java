@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
+import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -89,7 +89,9 @@ public final class OpenedSnapshot {
   }
 
   private void extract(long bytes, Path path) throws IOException {
-    try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
+    try (OutputStream out =
+        Channels.newOutputStream(
+            OwnerOnly.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
       copy(bytes, out);
     }
     FileTrees.sync(path);

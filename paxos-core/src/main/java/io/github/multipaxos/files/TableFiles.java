@@ -26,7 +26,7 @@ public final class TableFiles {
               + tables
               + " for itself, but that is a link or has files that this library did not create. Nothing was changed; move it away");
     }
-    Files.createFile(Files.createDirectories(tables).resolve(MARK));
+    OwnerOnly.createFile(OwnerOnly.createDirectories(tables).resolve(MARK));
     FileTrees.syncNames(tables); // After a power cut, no file may be there without the mark.
     return tables.resolve("db");
   }

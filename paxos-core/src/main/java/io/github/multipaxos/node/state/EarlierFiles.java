@@ -59,7 +59,8 @@ final class EarlierFiles {
   private static Path unusedNameBeside(Path work) {
     for (int number = 1; ; number++) {
       // The work directory's name keeps processes apart that share the temporary directory.
-      Path name = work.resolveSibling("earlier-store-" + number + "." + work.getFileName());
+      Path name =
+          work.resolveSibling(FileSnapshots.EARLIER_STORE + number + "." + work.getFileName());
       if (!Files.exists(name)) {
         return name;
       }

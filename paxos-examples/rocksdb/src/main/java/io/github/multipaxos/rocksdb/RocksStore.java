@@ -17,6 +17,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -215,6 +216,7 @@ public final class RocksStore implements DiskState, Closeable {
     if (!Files.exists(database.resolve(CURRENT))) {
       return Optional.empty();
     }
+    restrictToOwner();
     try {
       return Optional.ofNullable(openDatabase(false).get(MARK));
     } catch (RocksDBException e) {
@@ -432,6 +434,7 @@ public final class RocksStore implements DiskState, Closeable {
     closeDatabase();
     batch.clear();
     Files.createDirectories(database);
+    restrictToOwner();
     Files.deleteIfExists(database.resolve(CURRENT));
     syncNames();
     for (Path file : filesIn(database)) {
@@ -546,6 +549,15 @@ public final class RocksStore implements DiskState, Closeable {
       Files.createDirectories(home);
       refuseForeignFiles();
       lock = DirectoryLock.acquire(home, LOCK);
+    }
+  }
+
+  /** RocksDB lets all users read its files, so their directory must keep them out. */
+  private void restrictToOwner() {
+    try {
+      Files.setPosixFilePermissions(database, PosixFilePermissions.fromString("rwx------"));
+    } catch (IOException | UnsupportedOperationException e) {
+      // The directory is another user's, or its file system has no modes.
     }
   }
 

@@ -9,6 +9,7 @@ import io.github.multipaxos.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
@@ -85,6 +87,21 @@ class RocksStoreTest {
         .findFirst()
         .orElseThrow()
         .getValue();
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void letsOnlyTheOwnerReachItsFiles() throws IOException {
+    RocksStore store = newStore("a");
+    Path database = store.ownDirectory().orElseThrow();
+    var ofOwner = PosixFilePermissions.fromString("rwx------");
+    assertThat(Files.getPosixFilePermissions(database)).isEqualTo(ofOwner);
+    store.close();
+    Files.setPosixFilePermissions(database, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+    store("a").open();
+
+    assertThat(Files.getPosixFilePermissions(database)).isEqualTo(ofOwner);
   }
 
   private static Map<String, List<Byte>> content(Path folder) throws IOException {

@@ -1,6 +1,7 @@
 package io.github.multipaxos.host.disk;
 
 import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.files.OwnerOnly;
 import io.github.multipaxos.host.options.GroupNames;
 import io.github.multipaxos.host.options.HostOptions;
 import io.github.multipaxos.host.options.ReplicaIds;
@@ -65,6 +66,10 @@ public final class HostDirectory implements Closeable {
     HostDirectory opened = new HostDirectory(directory, DirectoryLock.acquire(directory, "lock"));
     try {
       opened.read(options);
+      // A log restricts its own files, but a group may never start, and main need not exist.
+      OwnerOnly.restrictAll(directory);
+      OwnerOnly.restrictAll(options.data().resolve(Volumes.RETIRED));
+      OwnerOnly.restrict(options.data().resolve(SharedLogs.GROUPS));
       return opened;
     } catch (IOException | RuntimeException e) {
       opened.close();
@@ -400,7 +405,7 @@ public final class HostDirectory implements Closeable {
 
   private void write(Path file, String text) throws IOException {
     Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-    Files.writeString(unfinished, text);
+    Files.writeString(OwnerOnly.createFile(unfinished), text);
     FileTrees.sync(unfinished);
     Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     FileTrees.syncNames(directory);

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Notices that the identity file or the open segment has lost its name. Writes to such a
- * file succeed, but the next start does not find them. Used by one thread at a time.
+ * Notices that the identity file or the open segment has lost its name. Writes to such a file
+ * succeed, but the next start does not find them. Used by one thread at a time.
  */
 final class FileWatch {
 

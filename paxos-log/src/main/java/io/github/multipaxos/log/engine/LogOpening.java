@@ -1,10 +1,12 @@
 package io.github.multipaxos.log.engine;
 
+import io.github.multipaxos.files.OwnerOnly;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.file.FileErrors;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
+import io.github.multipaxos.log.format.KeptFiles;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.frame.BatchEncoder;
 import io.github.multipaxos.log.identity.FactFiles;
@@ -24,6 +26,7 @@ import io.github.multipaxos.spi.DurableLog.FailureListener;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -65,6 +68,7 @@ final class LogOpening {
       }
       IdentityFile identity = IdentityFile.open(directory, cluster, node, voters);
       resources.push(identity);
+      directory.path().ifPresent(it -> restrict(it, names));
       PeersFile peers = openPeers(identity);
       resources.push(peers);
       return open(identity, peers, replay);
@@ -97,6 +101,25 @@ final class LogOpening {
       directory.force(); // the existing directory entries may not be durable yet either
     }
     return names;
+  }
+
+  /**
+   * Closes the library's files to other users. Earlier releases, a copy and a mount with {@code
+   * fsGroup} leave them open. The directory keeps its mode, because it may have other uses.
+   */
+  private static void restrict(Path directory, List<String> names) {
+    boolean isPrivate = true;
+    for (String name : names) {
+      if (DataDirectoryFiles.isOwn(name) || KeptFiles.isKept(name)) {
+        isPrivate &= OwnerOnly.restrictAll(directory.resolve(name));
+      }
+    }
+    if (!isPrivate) {
+      LOG.warn(
+          "cannot change the mode of files that all users may read; give them to the user of this"
+              + " process, or restrict their mount directory={}",
+          directory);
+    }
   }
 
   /**

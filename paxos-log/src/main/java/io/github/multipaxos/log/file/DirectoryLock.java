@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.github.multipaxos.files.OwnerOnly;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.ref.Reference;
@@ -82,7 +83,7 @@ public final class DirectoryLock implements Closeable {
 
   private static FileChannel lock(Path directory, Path path) throws IOException {
     FileChannel kept = Files.exists(path) ? KEPT_OPEN.remove(keyOf(path)) : null;
-    FileChannel channel = kept == null ? FileChannel.open(path, CREATE, WRITE) : kept;
+    FileChannel channel = kept == null ? OwnerOnly.open(path, CREATE, WRITE) : kept;
     try {
       if (channel.tryLock() != null) {
         return channel;

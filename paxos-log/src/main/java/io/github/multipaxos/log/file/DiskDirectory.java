@@ -2,6 +2,7 @@ package io.github.multipaxos.log.file;
 
 import static java.nio.file.StandardOpenOption.READ;
 
+import io.github.multipaxos.files.OwnerOnly;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -92,7 +93,7 @@ public final class DiskDirectory implements StorageDirectory {
       durable.add(parent);
     }
     try {
-      Files.createDirectory(wanted);
+      OwnerOnly.createDirectory(wanted);
     } catch (FileAlreadyExistsException e) {
       if (!Files.isDirectory(wanted)) { // otherwise another log has just created it
         throw e;

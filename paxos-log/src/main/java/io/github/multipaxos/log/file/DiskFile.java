@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.github.multipaxos.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -33,7 +34,7 @@ final class DiskFile implements StorageFile {
   }
 
   static DiskFile create(Path path) throws IOException {
-    return of(FileChannel.open(path, CREATE_NEW, READ, WRITE), path);
+    return of(OwnerOnly.open(path, CREATE_NEW, READ, WRITE), path);
   }
 
   static DiskFile open(Path path) throws IOException {

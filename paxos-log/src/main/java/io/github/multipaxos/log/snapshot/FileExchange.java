@@ -7,6 +7,7 @@ import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.files.Manifest;
+import io.github.multipaxos.files.OwnerOnly;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
@@ -72,7 +73,7 @@ final class FileExchange {
   Path newWorkDirectory() throws IOException {
     return disk == null
         ? Files.createTempDirectory("paxos-files")
-        : Files.createDirectory(
+        : OwnerOnly.createDirectory(
             disk.resolve(LogFormat.workName(workDirectories.incrementAndGet())));
   }
 
@@ -195,6 +196,7 @@ final class FileExchange {
       failedSyncs.add(entry.hash());
       throw e;
     }
+    OwnerOnly.restrict(file); // and with it the link that the store has
     Files.move(file, disk.resolve(FilePool.nameOf(entry)), ATOMIC_MOVE);
     pool.onAdded(entry);
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.engine.OpenLog;
+import io.github.multipaxos.log.format.KeptFiles;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
@@ -39,7 +40,7 @@ import java.util.function.Function;
 public record NewCluster(ClusterId cluster, NodeId node, Path target) {
 
   /** The name of the file that records where the new cluster's data was copied from. */
-  public static final String ORIGIN = "origin.txt";
+  public static final String ORIGIN = KeptFiles.ORIGIN;
 
   /** A holder learns of the end of its cluster only by its own clock. */
   public static final String OLD_CLIENTS =

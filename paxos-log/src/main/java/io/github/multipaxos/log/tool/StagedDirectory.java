@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.tool;
 
+import io.github.multipaxos.files.OwnerOnly;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.format.LogFormat;
@@ -153,6 +154,7 @@ public final class StagedDirectory implements Closeable {
     if (isDiscarded) {
       throw interrupted();
     }
+    OwnerOnly.restrictAll(path); // so far, only the directory has protected the origin
     new DiskDirectory(path).force();
     if (path.startsWith(target)) {
       moveFilesUp();

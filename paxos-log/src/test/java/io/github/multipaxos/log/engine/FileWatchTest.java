@@ -53,7 +53,8 @@ class FileWatchTest {
         Named.of("the directory is deleted", FileTrees::delete),
         Named.of("the directory is moved", FileWatchTest::moveAway),
         Named.of("a copy replaces the directory", it -> copy(moveAway(it), it)),
-        Named.of("a file replaces the directory", it -> Files.copy(moveAway(it).resolve(FIRST), it)),
+        Named.of(
+            "a file replaces the directory", it -> Files.copy(moveAway(it).resolve(FIRST), it)),
         Named.of("the segment is deleted", it -> Files.delete(it.resolve(FIRST))),
         Named.of("a copy replaces the segment", it -> replace(it.resolve(FIRST))),
         Named.of("the identity is deleted", it -> Files.delete(it.resolve(LogFormat.IDENTITY))));

@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +43,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +95,19 @@ class LinkingSnapshotStoreTest {
     } finally {
       FileTrees.delete(work);
     }
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void letsOnlyTheOwnerReadALinkedFile() throws IOException {
+    Files.setPosixFilePermissions(live.resolve("a"), PosixFilePermissions.fromString("r--r--r--"));
+
+    take(store, 1);
+
+    assertThat(Files.getPosixFilePermissions(live.resolve("a")))
+        .isEqualTo(PosixFilePermissions.fromString("r--------"));
+    assertThat(Files.getPosixFilePermissions(store.newWorkDirectory()))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 
   @Test

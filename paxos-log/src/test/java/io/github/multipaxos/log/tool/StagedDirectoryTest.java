@@ -10,8 +10,11 @@ import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +60,20 @@ class StagedDirectoryTest {
 
     assertThat(volume.toFile().list()).containsExactly("identity");
     assertThat(volume.resolve("identity")).hasContent("second attempt");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void letsOnlyTheOwnerReadItsFiles() throws IOException {
+    try (StagedDirectory staged = StagedDirectory.begin(volume, warning -> {})) {
+      assertThat(Files.getPosixFilePermissions(staged.path()))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+      Files.writeString(staged.path().resolve("identity"), "restored");
+      staged.publish();
+    }
+
+    assertThat(Files.getPosixFilePermissions(volume.resolve("identity")))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 
   @Test

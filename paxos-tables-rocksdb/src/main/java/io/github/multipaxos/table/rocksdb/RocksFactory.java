@@ -1,6 +1,7 @@
 package io.github.multipaxos.table.rocksdb;
 
 import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.files.OwnerOnly;
 import io.github.multipaxos.table.tree.TreeStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ public final class RocksFactory implements TreeStore.Factory {
   public TreeStore open(
       Path directory, long memoryBytes, long batchBytes, TreeStore.Failures failures)
       throws IOException {
-    load(Files.createDirectories(directory));
+    load(OwnerOnly.createDirectories(directory)); // RocksDB gives its files the mode 644
     Tuning tuning = Tuning.of(memoryBytes, batchBytes);
     Rehearsal.requireFit(directory, tuning);
     return new RocksTrees(directory, tuning, failures);

@@ -16,10 +16,13 @@ import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -51,6 +54,18 @@ class SettingTest {
     return Replica.start(
         new Texts(),
         node -> ClusterFixture.alone(node).settings(settings).log(FileLog.from(settings)));
+  }
+
+  /** The directory of the tables may be a mount point, whose mode stays. */
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void onlyTheOwnerReachesTheFilesOfRocksDb() throws Exception {
+    try (var replica = start("disk")) {
+      replica.whenReady().join();
+
+      assertThat(Files.getPosixFilePermissions(data.resolve("tables/db")))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.github.multipaxos.operations.command.file;
 
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.files.OwnerOnly;
 import io.github.multipaxos.log.tool.HostDirectory;
 import io.github.multipaxos.text.TextFile;
 import java.io.IOException;
@@ -66,7 +67,7 @@ public final class BackupList {
 
   /** Writes the list durably, in place of an earlier one. */
   public void writeTo(Path directory) throws IOException {
-    Path next = Files.writeString(directory.resolve("." + FILE), text());
+    Path next = Files.writeString(OwnerOnly.createFile(directory.resolve("." + FILE)), text());
     FileTrees.sync(next);
     Files.move(next, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
     FileTrees.syncNames(directory);
