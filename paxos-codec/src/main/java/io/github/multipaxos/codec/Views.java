@@ -36,24 +36,14 @@ final class Views {
     }
   }
 
-  private static final ClassValue<Form> FORMS =
+  private static final Form[] FORMS = Form.values();
+
+  /** A constant that a class of the JDK refers to would keep the library's class loader. */
+  private static final ClassValue<Integer> PLACES =
       new ClassValue<>() {
         @Override
-        protected Form computeValue(Class<?> type) {
-          Class<?> host = type.getNestHost();
-          if (host == List.of().getClass().getNestHost()) {
-            return Form.VALUE;
-          } else if (host != Collections.class) {
-            return host != type && isCollection(host) ? Form.VIEW : Form.OTHER;
-          } else if (Collections.unmodifiableMap(Map.of()).getClass().isAssignableFrom(type)
-              || Collections.unmodifiableCollection(List.of()).getClass().isAssignableFrom(type)) {
-            return Form.READ_ONLY_WRAPPER;
-          }
-          boolean wraps =
-              ConverterCopies.fieldsOf(type).stream()
-                  .anyMatch(
-                      it -> isCollection(it.getType()) && !Modifier.isTransient(it.getModifiers()));
-          return wraps ? Form.WRAPPER : Form.VALUE;
+        protected Integer computeValue(Class<?> type) {
+          return List.of(FORMS).indexOf(formOfClass(type));
         }
       };
 
@@ -61,7 +51,23 @@ final class Views {
   private boolean hasSeenWritable;
 
   static Form formOf(Object collection) {
-    return FORMS.get(collection.getClass());
+    return FORMS[PLACES.get(collection.getClass())];
+  }
+
+  private static Form formOfClass(Class<?> type) {
+    Class<?> host = type.getNestHost();
+    if (host == List.of().getClass().getNestHost()) {
+      return Form.VALUE;
+    } else if (host != Collections.class) {
+      return host != type && isCollection(host) ? Form.VIEW : Form.OTHER;
+    } else if (Collections.unmodifiableMap(Map.of()).getClass().isAssignableFrom(type)
+        || Collections.unmodifiableCollection(List.of()).getClass().isAssignableFrom(type)) {
+      return Form.READ_ONLY_WRAPPER;
+    }
+    boolean wraps =
+        ConverterCopies.fieldsOf(type).stream()
+            .anyMatch(it -> isCollection(it.getType()) && !Modifier.isTransient(it.getModifiers()));
+    return wraps ? Form.WRAPPER : Form.VALUE;
   }
 
   private static boolean isCollection(Class<?> type) {

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Begins transactions under a lock, records their decisions, and ends those whose time is up. */
@@ -260,8 +259,11 @@ final class Coordinator {
   private void checkTimeAfterClose() {
     open.forEach(Transaction::checkTime);
     if (open.stream().anyMatch(Transaction::isEnding)) {
-      CompletableFuture.delayedExecutor(RETRY.toMillis(), TimeUnit.MILLISECONDS, threads)
-          .execute(this::checkTimeAfterClose);
+      threads.execute(
+          () -> {
+            Threads.await(new CompletableFuture<>(), Threads.after(RETRY));
+            checkTimeAfterClose();
+          });
     }
   }
 

@@ -1,15 +1,20 @@
 package io.github.multipaxos.retry;
 
 import io.github.multipaxos.Registration;
-import java.util.concurrent.CompletableFuture;
+import io.github.multipaxos.task.Daemons;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** The clock and timer for retries; replaced in tests. */
 public interface RetryTimer {
 
-  /** The production implementation, which uses the system clock and the JDK's shared timer. */
+  /** The production implementation, which uses the system clock and a shared timer. */
   RetryTimer SYSTEM =
       new RetryTimer() {
+        private final ScheduledExecutorService timer = Daemons.timer("paxos-retry-timer");
+
         @Override
         public long nanos() {
           return System.nanoTime();
@@ -17,22 +22,15 @@ public interface RetryTimer {
 
         @Override
         public void after(long nanos, Runnable task) {
-          CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(task);
+          Executor pool = Daemons.withCallersLoader(Daemons.POOL);
+          var unused = timer.schedule(() -> pool.execute(task), nanos, TimeUnit.NANOSECONDS);
         }
 
         @Override
         public Registration schedule(long nanos, Runnable task) {
-          CompletableFuture<Boolean> isDue = new CompletableFuture<>();
-          var unused =
-              isDue
-                  .completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS)
-                  .thenAccept(
-                      due -> {
-                        if (due) {
-                          task.run();
-                        }
-                      });
-          return () -> isDue.complete(false);
+          Executor here = Daemons.withCallersLoader(Runnable::run);
+          Future<?> due = timer.schedule(() -> here.execute(task), nanos, TimeUnit.NANOSECONDS);
+          return () -> due.cancel(false);
         }
       };
 

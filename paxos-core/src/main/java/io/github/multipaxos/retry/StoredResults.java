@@ -9,40 +9,43 @@ import java.util.function.Supplier;
  */
 public final class StoredResults {
 
-  private static final ThreadLocal<StoredResults> OF_THREAD =
-      ThreadLocal.withInitial(StoredResults::new);
+  private static final int IS_REPEATED = 0;
+  private static final int IS_UNCOUNTED = 1;
 
-  private boolean isRepeated;
-  private boolean isUncounted;
+  /** An object of this class would let a thread of a container keep the library's class loader. */
+  private static final ThreadLocal<boolean[]> OF_THREAD =
+      ThreadLocal.withInitial(() -> new boolean[2]);
+
+  private final boolean[] flags = OF_THREAD.get();
 
   private StoredResults() {}
 
   /** Returns the instance of the calling thread. */
   public static StoredResults current() {
-    return OF_THREAD.get();
+    return new StoredResults();
   }
 
   /** Notes whether the present command is answered with a stored result. */
   public void setRepeated(boolean isRepeated) {
-    this.isRepeated = isRepeated;
+    flags[IS_REPEATED] = isRepeated;
   }
 
   public boolean isRepeated() {
-    return isRepeated;
+    return flags[IS_REPEATED];
   }
 
   /** Computes a digest that leaves out how many results were stored. */
   public <T> T uncounted(Supplier<T> digest) {
-    isUncounted = true;
+    flags[IS_UNCOUNTED] = true;
     try {
       return digest.get();
     } finally {
-      isUncounted = false;
+      flags[IS_UNCOUNTED] = false;
     }
   }
 
   /** Returns whether the digest that is being computed covers the number of stored results. */
   public boolean areCounted() {
-    return !isUncounted;
+    return !flags[IS_UNCOUNTED];
   }
 }

@@ -2,6 +2,8 @@ package io.github.multipaxos.task;
 
 import java.security.PrivilegedAction;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -38,6 +40,15 @@ public final class Daemons {
       thread.setContextClassLoader(Daemons.class.getClassLoader());
       return thread;
     };
+  }
+
+  /** Returns a timer whose thread ends when it is idle. The JDK's would keep a deployment. */
+  public static ScheduledExecutorService timer(String name) {
+    ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, named(name));
+    timer.setRemoveOnCancelPolicy(true);
+    timer.setKeepAliveTime(10, TimeUnit.SECONDS);
+    timer.allowCoreThreadTimeOut(true);
+    return timer;
   }
 
   /** Returns an executor whose tasks have the context class loader that the caller has. */

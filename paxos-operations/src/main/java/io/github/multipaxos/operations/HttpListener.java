@@ -10,6 +10,7 @@ import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.FastThreadLocal;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -104,6 +105,7 @@ final class HttpListener implements AutoCloseable {
                 })
             .bind(address)
             .awaitUninterruptibly();
+    FastThreadLocal.destroy(); // or the calling thread would keep the class loader of Netty
     socket = bound.channel();
     channels.add(socket);
     if (!bound.isSuccess()) {

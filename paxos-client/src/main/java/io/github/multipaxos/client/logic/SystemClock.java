@@ -4,8 +4,8 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.task.Daemons;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -16,8 +16,7 @@ public final class SystemClock implements ClientClock {
 
   public static final ClientClock INSTANCE = new SystemClock();
 
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, Daemons.named("paxos-client-timer"));
+  private final ScheduledExecutorService timer = Daemons.timer("paxos-client-timer");
   private final Leaps leaps = new Leaps(this);
 
   /**
@@ -26,11 +25,7 @@ public final class SystemClock implements ClientClock {
    */
   private final AtomicBoolean isPaced = new AtomicBoolean();
 
-  private SystemClock() {
-    timer.setRemoveOnCancelPolicy(true);
-    timer.setKeepAliveTime(10, TimeUnit.SECONDS);
-    timer.allowCoreThreadTimeOut(true);
-  }
+  private SystemClock() {}
 
   @Override
   public long nanos() {

@@ -18,6 +18,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.FastThreadLocal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -180,6 +181,7 @@ final class Acceptor {
             .handler(new Arrivals())
             .bind(address)
             .awaitUninterruptibly();
+    FastThreadLocal.destroy(); // or the calling thread would keep the class loader of Netty
     if (!bound.isSuccess()) {
       close();
       throw new IOException(

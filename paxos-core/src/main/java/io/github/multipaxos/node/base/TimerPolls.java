@@ -6,45 +6,49 @@ package io.github.multipaxos.node.base;
  */
 public final class TimerPolls {
 
-  private static final ThreadLocal<TimerPolls> OF_THREAD = ThreadLocal.withInitial(TimerPolls::new);
+  private static final int HAS_FIRED = 0;
+  private static final int IS_FIRING = 1;
+  private static final int FIRED = 2;
 
-  private boolean hasFired;
-  private boolean isFiring;
-  private long fired;
+  /** An object of this class would let a thread of a container keep the library's class loader. */
+  private static final ThreadLocal<long[]> OF_THREAD = ThreadLocal.withInitial(() -> new long[3]);
+
+  private final long[] values = OF_THREAD.get();
 
   private TimerPolls() {}
 
   /** Returns the instance of the calling thread. */
   public static TimerPolls current() {
-    return OF_THREAD.get();
+    return new TimerPolls();
   }
 
   /** Records a poll of the calling thread, and whether it has returned a timer. */
   public static void onPoll(boolean isDue) {
-    TimerPolls polls = current();
-    polls.hasFired |= isDue;
-    polls.isFiring = isDue;
-    polls.fired += isDue ? 1 : 0;
+    long[] values = OF_THREAD.get();
+    int due = isDue ? 1 : 0;
+    values[HAS_FIRED] |= due;
+    values[IS_FIRING] = due;
+    values[FIRED] += due;
   }
 
   /** Forgets the polls of the previous command. */
   public void reset() {
-    hasFired = false;
-    isFiring = false;
+    values[HAS_FIRED] = 0;
+    values[IS_FIRING] = 0;
   }
 
   /** Returns how many timers the polls of this thread have ever returned. */
   public long fired() {
-    return fired;
+    return values[FIRED];
   }
 
   /** Returns whether any poll has returned a timer. */
   public boolean hasFired() {
-    return hasFired;
+    return values[HAS_FIRED] != 0;
   }
 
   /** Returns whether the last poll has returned a timer, so that a loop over them has not ended. */
   public boolean isFiring() {
-    return isFiring;
+    return values[IS_FIRING] != 0;
   }
 }

@@ -21,9 +21,11 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -99,13 +101,21 @@ public final class ThreadedPlatform implements Platform {
     Executor apart = task -> startThread("start", task);
     List<CompletableFuture<?>> starters = new ArrayList<>();
     CompletableFuture<?> all;
+    boolean isInterrupted = false;
     do { // A long restore must not keep the next groups from voting (rule E15).
       while (starters.size() < Math.min(STARTERS + threads.restoring(), tasks.size())) {
         starters.add(CompletableFuture.runAsync(work, apart));
       }
       all = CompletableFuture.allOf(starters.toArray(CompletableFuture<?>[]::new));
-      all.copy().completeOnTimeout(null, RECOUNT_MILLIS, TimeUnit.MILLISECONDS).join();
-    } while (!left.isEmpty());
+      try { // The thread of completeOnTimeout would keep the caller's class loader forever.
+        all.get(RECOUNT_MILLIS, TimeUnit.MILLISECONDS);
+      } catch (InterruptedException | ExecutionException | TimeoutException e) {
+        isInterrupted |= e instanceof InterruptedException;
+      }
+    } while (!left.isEmpty() && !all.isCompletedExceptionally());
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
     all.join();
   }
 

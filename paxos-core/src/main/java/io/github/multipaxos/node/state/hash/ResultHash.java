@@ -5,6 +5,7 @@ import io.github.multipaxos.wrapper.Undone;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -20,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.Spliterator;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -76,11 +79,21 @@ public final class ResultHash {
   private final boolean isSparse;
   private final boolean hashesQueues;
   private final boolean unwraps;
-  private final ClassValue<Hasher> hashers =
+
+  /** The hashers to which classes refer only weakly. None of them refers to its class. */
+  private final Set<Hasher> kept = ConcurrentHashMap.newKeySet();
+
+  /** Only a record keeps its hasher: a class of the JDK would keep the library's class loader. */
+  private final ClassValue<Object> hashers =
       new ClassValue<>() {
         @Override
-        protected Hasher computeValue(Class<?> type) {
-          return hasherOf(type);
+        protected Object computeValue(Class<?> type) {
+          Hasher hasher = hasherOf(type);
+          if (type.isRecord()) {
+            return hasher;
+          }
+          kept.add(hasher);
+          return new WeakReference<>(hasher);
         }
       };
 
@@ -129,7 +142,9 @@ public final class ResultHash {
     } else if (value instanceof Long || value instanceof Integer || value instanceof String) {
       return value.hashCode(); // spares the most usual values the lookup
     }
-    return hashers.get(value.getClass()).hash(value, levels);
+    Object found = hashers.get(value.getClass());
+    Object hasher = found instanceof WeakReference<?> weak ? weak.get() : found;
+    return ((Hasher) Objects.requireNonNull(hasher)).hash(value, levels);
   }
 
   private Hasher hasherOf(Class<?> type) {

@@ -27,6 +27,10 @@ public class LoopGroup {
 
   private static final long CLOSE_SECONDS = 5;
 
+  static {
+    AllocatorEvents.disableInDeployments();
+  }
+
   private final List<EventLoop> loops;
   private final AtomicInteger turn = new AtomicInteger();
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.transport.netty.tls;
 
+import io.github.multipaxos.transport.netty.loop.AllocatorEvents;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
@@ -29,6 +30,10 @@ public final class Credentials {
   private static final String ANY_USAGE = "2.5.29.37.0";
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+
+  static {
+    AllocatorEvents.disableInDeployments();
+  }
 
   private final PrivateKey key;
   private final List<X509Certificate> chain;
