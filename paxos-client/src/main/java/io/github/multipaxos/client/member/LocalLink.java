@@ -33,8 +33,13 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint the member
  * @param encodings those of its service
  * @param feeds takes events from the feed to the client
+ * @param loader the context class loader for the codecs and the validator of the application
  */
-record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings, Executor feeds)
+record LocalLink<C, R, E>(
+    Endpoint<C, R, E> endpoint,
+    Encodings<C> encodings,
+    Executor feeds,
+    @Nullable ClassLoader loader)
     implements Link<C, R, E> {
 
   /** Takes events from feeds to clients. It runs no subscriber, so one thread is enough. */
@@ -52,29 +57,34 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings, Ex
   }
 
   LocalLink(Endpoint<C, R, E> endpoint, Executor feeds) {
-    this(endpoint, new Encodings<>(endpoint.service().requests(), /* isRemote= */ false), feeds);
+    this(
+        endpoint,
+        new Encodings<>(endpoint.service().requests(), /* isRemote= */ false),
+        feeds,
+        Thread.currentThread().getContextClassLoader());
   }
 
   @Override
   public CompletableFuture<SessionResponse<R>> propose(
       SessionRequest<C> request, Duration timeout) {
-    return endpoint.propose(request, timeout);
+    return Daemons.callWith(loader, () -> endpoint.propose(request, timeout));
   }
 
   /** A command that is refused now may be valid later, when the node knows the command version. */
   @Override
   public @Nullable Bytes encode(C command) {
     try {
-      endpoint.service().check(command, endpoint.node().commandVersion());
+      Daemons.runWith(
+          loader, () -> endpoint.service().check(command, endpoint.node().commandVersion()));
     } catch (RefusedException e) {
       return null;
     }
-    return encodings.of(command);
+    return Daemons.callWith(loader, () -> encodings.of(command));
   }
 
   @Override
   public C copy(C request) {
-    return encodings.copy(request);
+    return Daemons.callWith(loader, () -> encodings.copy(request));
   }
 
   @Override
@@ -89,6 +99,10 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings, Ex
 
   @Override
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
+    return Daemons.callWith(loader, () -> ask(level, query, timeout));
+  }
+
+  private CompletableFuture<Answer<R>> ask(Consistency level, C query, Duration timeout) {
     if (!endpoint.encodesQueries()) {
       return endpoint.query(level, query, timeout, Supplier::get, () -> false);
     }

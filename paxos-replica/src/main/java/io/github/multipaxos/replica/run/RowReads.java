@@ -8,6 +8,7 @@ import io.github.multipaxos.client.logic.PooledQuery;
 import io.github.multipaxos.port.RowRequest;
 import io.github.multipaxos.port.RowSource;
 import io.github.multipaxos.table.store.Catalog;
+import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.timing.QueryTimer;
 import io.github.multipaxos.timing.RequestTimes;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the reads of the status port like queries: on a version, and in the pool (rule SV13). */
 final class RowReads extends RowSource {
@@ -30,6 +32,7 @@ final class RowReads extends RowSource {
   private final PooledQuery.Source pool;
   private final Catalog catalog;
   private final RequestTimes times;
+  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   RowReads(PaxosNode<?, ?> node, PooledQuery.Source pool, Catalog catalog, RequestTimes times) {
     this.times = times;
@@ -67,7 +70,10 @@ final class RowReads extends RowSource {
     QueryTimer timer = new QueryTimer(times, times.pooled("paxos:rows"));
     PooledQuery<T> query = new PooledQuery<>(pool, timer, TIMEOUT, isAbandoned);
     Function<Moment, Answer<Supplier<T>>> read =
-        at -> new Answer<>(prepare.apply(at, query::hasEnded), at.slot());
+        at -> {
+          Supplier<T> work = prepare.apply(at, query::hasEnded);
+          return new Answer<>(() -> Daemons.callWith(loader, work), at.slot());
+        };
     return query
         .after(node.read(Consistency.LINEARIZABLE, read, TIMEOUT), /* isUrgent= */ false)
         .thenApply(Answer::value);

@@ -209,7 +209,7 @@ public final class StateComparison<S> implements Sampler {
     schedule(seconds);
     Digest none = new Digest(slot, NO_DIGEST, NO_DIGEST);
     newest =
-        CompletableFuture.supplyAsync(check(request, slot), Daemons.POOL)
+        CompletableFuture.supplyAsync(check(request, slot), Daemons.withCallersLoader(Daemons.POOL))
             .exceptionally(error -> failed(error, none));
     finishedSecond = last.timeMillis() / 1000 + 1 + seconds / 16;
     if (isChanged) {
