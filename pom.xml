@@ -130,7 +130,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
-    <api.baseline>a7acbd5f</api.baseline>
+    <api.baseline>6a99f207</api.baseline>
 
     <!-- When the linters run; only -Dlint runs them. -->
     <lint.phase>none</lint.phase>
