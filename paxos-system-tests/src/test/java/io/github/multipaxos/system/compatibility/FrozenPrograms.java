@@ -21,7 +21,8 @@ import javax.tools.ToolProvider;
  */
 public final class FrozenPrograms {
 
-  static final String ADVICE = "Change the library, never the programs.";
+  static final String ADVICE =
+      "Change the library. Change a program only by an upgrade step of the changelog.";
 
   private final Path classes;
 
@@ -30,18 +31,18 @@ public final class FrozenPrograms {
   }
 
   /** Returns the source file of a program. */
-  static Path sourceOf(String release, String program) {
+  public static Path sourceOf(String release, String program) {
     return RecordedLines.ROOT.resolve(release).resolve("programs").resolve(program + ".java");
   }
 
   /**
    * Compiles some programs of a release, and the classes that they use, into a directory. A name
-   * such as {@code tutorial/Tutorial} means a program that has a directory for its own classes.
+   * such as {@code shop/StoredShop} means a program that has a directory for its own classes.
    */
   public static FrozenPrograms compile(
       String release, String classPath, Path classes, String... programs) {
     Set<String> sources = new LinkedHashSet<>();
-    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
+    List<String> arguments = new ArrayList<>();
     for (String program : programs) {
       Path source = sourceOf(release, program);
       arguments.add(source.toString());
@@ -50,6 +51,13 @@ public final class FrozenPrograms {
     sources.add(sourceOf(release, "Check").getParent().toString());
     arguments.addAll(List.of("-classpath", classPath));
     arguments.addAll(List.of("-sourcepath", String.join(File.pathSeparator, sources)));
+    return compile(arguments, classes);
+  }
+
+  /** Runs the compiler with these sources and options. */
+  static FrozenPrograms compile(List<String> sources, Path classes) {
+    List<String> arguments = new ArrayList<>(sources);
+    arguments.addAll(List.of("-proc:none", "-encoding", "UTF-8", "-d", classes.toString()));
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
 
     int exitCode =

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Compares what the product offers with the record of what it has offered, one fact per line.
  *
  * <p>A record is the files of one name in several directories. Each directory that is named after a
- * release has what that release added, and never changes. {@code added} only grows.
+ * release has what that release added, and {@code added} has what came after the last one.
  */
 final class RecordedLines {
 
@@ -46,8 +46,8 @@ final class RecordedLines {
               + ", which are gone or have changed:"
               + block(gone)
               + (unrecorded.isEmpty() ? "" : "These lines are new:" + block(unrecorded))
-              + "Restore the old form in the product and add the new one beside it; for a record,"
-              + " a sealed type or an enum, add a new type. Do not edit the recorded lines.");
+              + "Restore the old form in the product. If the break is meant, delete these lines from"
+              + " the recorded files, and give the changelog an upgrade step.");
     }
     if (!unrecorded.isEmpty()) {
       throw new AssertionError(

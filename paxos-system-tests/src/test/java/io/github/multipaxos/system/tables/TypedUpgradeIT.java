@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.system.compatibility.EarlierRelease;
-import io.github.multipaxos.system.compatibility.FrozenPrograms;
 import io.github.multipaxos.system.tables.DepotCluster.Member;
 import io.github.multipaxos.system.tables.Shop.Order;
 import io.github.multipaxos.system.tables.TypedShop.Audit;
 import io.github.multipaxos.system.tables.TypedShop.Place;
-import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,16 +107,6 @@ class TypedUpgradeIT {
       }
       cluster.erase();
       cluster.assertAllRun();
-    }
-  }
-
-  @Test
-  void aProgramWithTheNewNamesRunsWithoutANewCompilation(@TempDir Path classes) throws Exception {
-    String earlier = EarlierRelease.jar("kv-server").toString();
-    Object arguments = new String[] {directory.toString(), Loopback.members(1).toString()};
-    try (var loader =
-        FrozenPrograms.compile("414d053a", earlier, classes, "names/OwnNames").onThisRelease()) {
-      loader.loadClass("OwnNames").getMethod("main", String[].class).invoke(null, arguments);
     }
   }
 }

@@ -1,0 +1,2 @@
+paxos:
+  coordination: true

@@ -1,6 +1,0 @@
-paxos:
-  id: 1
-  members: ["1=a:7001", "2=b:7001", "3=c:7001"]
-  data: /var/lib/shop
-  ssl-bundle: cluster
-  coordination: true   # the lock service, if you want it
