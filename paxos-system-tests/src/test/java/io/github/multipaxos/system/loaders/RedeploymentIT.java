@@ -6,7 +6,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.remote.RemoteClient;
-import io.github.multipaxos.codec.CborSnapshots;
+import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.node.base.TimerPolls;
 import io.github.multipaxos.node.state.hash.ResultHash;
@@ -30,7 +30,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +72,7 @@ class RedeploymentIT {
       ByteBufAllocator.DEFAULT.isDirectBufferPooled();
       FastThreadLocal.destroy();
       ResultHash.of(true, true).hash(Optional.of(List.of(true)));
-      CborSnapshots.of(Guests.class).capture(new Guests(Collections.unmodifiableList(List.of())));
+      var unusedView = CborState.of(Guests.class).view(new Guests(List.of("ann")), 10);
       TimerPolls.onPoll(true);
       StoredResults.current().setRepeated(true);
     }
