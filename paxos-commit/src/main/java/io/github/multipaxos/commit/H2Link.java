@@ -11,17 +11,31 @@ final class H2Link extends JdbcLink {
   private static final String IS_ADMIN =
       "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER";
 
+  /** H2 lists the value in effect beside a stored one, which it ignores when it opens the file. */
+  private static final String WRITE_DELAY =
+      "SELECT SETTING_VALUE FROM INFORMATION_SCHEMA.SETTINGS WHERE SETTING_NAME = 'WRITE_DELAY'"
+          + " AND SETTING_VALUE <> '0' AND DATABASE_PATH() IS NOT NULL";
+
   private final int queryTimeout;
   private volatile boolean isAborted;
 
   H2Link(Opened opened) throws SQLException {
     super(opened, describe(opened.connection()));
-    if (connection().getMetaData().getDatabaseMajorVersion() > 1
-        && !Boolean.parseBoolean(ask(connection(), IS_ADMIN))) {
-      throw new SQLException(
-          "H2 shows prepared branches only to administrators; connect as one", "28000");
+    if (connection().getMetaData().getDatabaseMajorVersion() > 1) {
+      requireSafeSettings();
     }
     this.queryTimeout = queryTimeout();
+  }
+
+  private void requireSafeSettings() throws SQLException {
+    if (!Boolean.parseBoolean(ask(connection(), IS_ADMIN))) {
+      throw new SQLException(
+          "H2 shows prepared branches only to administrators; connect as one", "28000");
+    } else if (!ask(connection(), WRITE_DELAY).isEmpty()) {
+      throw new SQLException(
+          "H2 delays its writes, so a crash would lose commits; append ;WRITE_DELAY=0 to its URL",
+          "55000");
+    }
   }
 
   private int queryTimeout() throws SQLException {

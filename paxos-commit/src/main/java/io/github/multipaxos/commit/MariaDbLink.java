@@ -43,6 +43,12 @@ final class MariaDbLink extends JdbcLink {
 
   MariaDbLink(Opened opened) throws SQLException {
     super(opened, describeWithoutHost(opened.connection()));
+    if (String.valueOf(connection().getMetaData().getURL()).contains("transactionReplay=true")) {
+      throw new SQLException(
+          "the driver would repeat a branch on another connection; remove transactionReplay from"
+              + " its URL",
+          "55000");
+    }
     Map<String, String> server = new TreeMap<>();
     try (Statement statement = connection().createStatement();
         ResultSet rows = statement.executeQuery(SERVER)) {

@@ -26,7 +26,7 @@ final class H2 implements Database {
 
   @Override
   public String url() {
-    return "jdbc:h2:tcp://127.0.0.1:" + port + "/test;LOCK_TIMEOUT=60000";
+    return "jdbc:h2:tcp://127.0.0.1:" + port + "/test;LOCK_TIMEOUT=60000;WRITE_DELAY=0";
   }
 
   @Override
@@ -46,7 +46,7 @@ final class H2 implements Database {
                   "-baseDir",
                   directory.toString())
               .start();
-      keepsOpen = DriverManager.getConnection(url() + ";WRITE_DELAY=0;TRACE_LEVEL_FILE=0");
+      keepsOpen = DriverManager.getConnection(url() + ";TRACE_LEVEL_FILE=0");
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }

@@ -112,6 +112,15 @@ class MariaDbTest extends TwoDatabases {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"mariadb", "mariadb:sequential"})
+  void aDriverThatReplaysTransactionsIsRefused(String driver) {
+    var source = Database.source(server().url(driver) + "&transactionReplay");
+
+    assertThatThrownBy(() -> JdbcLink.open(source, link -> {}))
+        .hasMessageContaining("remove transactionReplay");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"mariadb", "mysql"})
   void aBranchWhoseConnectionIsOpenIsInDoubt(String driver) {
     Application coordinator = coordinator(driver);
