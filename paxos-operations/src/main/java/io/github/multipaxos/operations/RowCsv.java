@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.json.PlainJson;
 import io.github.multipaxos.port.RowSource.Page;
 import java.util.List;
@@ -83,7 +84,7 @@ final class RowCsv {
   static String cellOf(@Nullable Object value) {
     if (value == null) {
       return "";
-    } else if (value instanceof String text) {
+    } else if (value instanceof String text && !Json.hasHalves(text)) {
       String guarded = INNER_FORMULA.matcher(text).replaceAll("$0'");
       return quoted(FORMULA.matcher(text).lookingAt() ? "'" + guarded : guarded);
     }

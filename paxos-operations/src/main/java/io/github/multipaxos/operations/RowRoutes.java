@@ -146,7 +146,7 @@ final class RowRoutes {
         200,
         action == Action.ROW ? HttpAnswer.JSON : LINES,
         page.rows().stream()
-            .map(it -> (isPlain ? PlainJson.write(it) : Json.of(it)) + "\n")
+            .map(it -> (isPlain ? PlainJson.write(it) : Json.of(Json.withExactTexts(it))) + "\n")
             .collect(Collectors.joining()));
   }
 

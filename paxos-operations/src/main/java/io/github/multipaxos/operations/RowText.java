@@ -147,6 +147,8 @@ final class RowText {
         }
       }
     }
-    return value == null ? "null" : value instanceof String text ? text : Json.of(value);
+    return value == null
+        ? "null"
+        : value instanceof String text ? text : Json.of(Json.withExactTexts(value));
   }
 }

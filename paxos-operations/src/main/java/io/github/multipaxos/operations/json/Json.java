@@ -97,7 +97,8 @@ public final class Json {
         : text;
   }
 
-  private static boolean hasHalves(String text) {
+  /** Returns whether a text has half of a surrogate pair, which UTF-8 cannot encode. */
+  public static boolean hasHalves(String text) {
     return text.codePoints().anyMatch(Json::isHalf);
   }
 
@@ -106,14 +107,14 @@ public final class Json {
   }
 
   /** Returns a value in which each text that would be written with replacements is an object. */
-  public static @Nullable Object withExactTexts(@Nullable Object value) {
+  public static Object withExactTexts(Object value) {
     if (value instanceof Map<?, ?> map) {
       Map<Object, @Nullable Object> exact = new LinkedHashMap<>();
-      map.forEach((key, part) -> exact.put(key, withExactTexts(part)));
+      map.forEach((key, part) -> exact.put(key, part == null ? null : withExactTexts(part)));
       return exact;
     } else if (value instanceof Iterable<?> items) {
       List<@Nullable Object> exact = new ArrayList<>();
-      items.forEach(it -> exact.add(withExactTexts(it)));
+      items.forEach(it -> exact.add(it == null ? null : withExactTexts(it)));
       return exact;
     } else if (value instanceof String text && hasHalves(text)) {
       StringBuilder units = new StringBuilder();

@@ -15,8 +15,14 @@ import io.github.multipaxos.codec.DefaultValue;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.log.tool.StoredData;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.operations.command.file.FileCommands;
+import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
@@ -34,20 +40,22 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code paxos log dump} and {@code paxos export} show the data of real members. */
 class SeeTheDataTest {
@@ -178,25 +186,59 @@ class SeeTheDataTest {
   }
 
   @Test
-  void theExportSaysWhichSlotItHasAndWhetherTheLogGoesFurther() throws IOException {
-    Path backup = bankWithBackup();
+  void theExportRefusesADirectoryWhoseLogHasLaterCommands() throws IOException {
+    List<String> ofBackup = paxos(0, "export", bankWithBackup());
+    Path target = directory.resolve("bank.jsonl");
 
-    List<String> ofBackup = paxos(0, "export", backup);
-    List<String> ofDirectory = paxos(0, "export", data());
+    assertThat(paxos(66, "export", data())).isEmpty();
+    assertThat(err).contains("commands after its newest snapshot", "'paxos backup now.backup'");
+    paxos(66, "export", data(), "--to", target);
 
+    assertThat(target).doesNotExist();
     assertThat(rows(ofBackup))
-        .isEqualTo(rows(ofDirectory))
         .containsExactly(
             "{'table':'last','value':{'to':'bob','from':'ann','amount':50}}",
             "{'table':'balances','key':'ann','value':0}",
             "{'table':'balances','key':'bob','value':50}");
     assertThat(ofBackup.get(0)).contains("'logGoesFurther':false");
-    assertThat(ofDirectory.get(0)).contains("'logGoesFurther':true");
-    String next = err.replaceAll("(?s).*--from-slot (\\d+).*", "$1");
-    assertThat(paxos(0, "log", "dump", data(), "--contains=amount", "--from-slot", next))
-        .singleElement()
-        .asString()
-        .contains("'account':'bob'");
+  }
+
+  @Test
+  void theExportPassesOverTheLibrarysOwnSlots() throws IOException {
+    try (var bank = Replica.start(new Bank(), this::alone)) {
+      bank.propose(new Deposit("ann", 50), MINUTE).join();
+      bank.node().snapshot().join();
+    }
+    try (var bank = Replica.start(new Bank(), this::alone)) {
+      bank.whenReady().join();
+    }
+
+    List<String> export = paxos(0, "export", data());
+
+    assertThat(export.get(0)).contains("'logGoesFurther':true");
+    assertThat(rows(export)).contains("{'table':'balances','key':'ann','value':50}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void theExportRefusesAnOpenVoteAlsoBeyondAGap(int distance) throws IOException {
+    Identity self;
+    long last;
+    try (var bank = Replica.start(new Bank(), this::alone)) {
+      bank.propose(new Deposit("ann", 50), MINUTE).join();
+      last = bank.node().snapshot().join();
+      self = bank.node().status().identity();
+    }
+    List<Decree> decrees = new ArrayList<>();
+    StoredData.open(data(), null, line -> {}).readDecrees(0, (slot, it) -> decrees.add(it));
+    Vote again = new Vote(Ballot.lowestOf(9), decrees.get(decrees.size() - 1));
+    try (FileLog log = FileLog.in(data())) {
+      log.open(self.cluster(), self.node(), Set.of(self.node()), it -> {}, (why, cause) -> {});
+      log.append(List.of(new LogRecord.Voted(last + distance, again)), () -> {});
+    }
+
+    assertThat(paxos(66, "export", data())).isEmpty();
+    assertThat(err).contains("commands after its newest snapshot");
   }
 
   @Test
@@ -233,11 +275,9 @@ class SeeTheDataTest {
     assertThat(rows(paxos(0, "export", data())))
         .containsExactly(
             "{'table':'all','index':0,'value':{" + fields,
-            "{'table':'halves','index':0,'value':'\ufffd'}",
+            "{'table':'halves','index':0,'value':{'$utf16':'d83d'}}",
             "{'table':'timers','key':'later','value':9000000000000}",
             "{'table':'tokens','value':" + token + "}");
-    assertThat(rows(paxos(0, "export", data(), "--exact-text")))
-        .contains("{'table':'halves','index':0,'value':{'$utf16':'d83d'}}");
   }
 
   @Test
@@ -251,7 +291,8 @@ class SeeTheDataTest {
       node.whenReady().join();
       assertThat(locks.lock("billing").withOwner("ann").acquire(MINUTE).join()).isPresent();
       locks.config(Codec.strings()).put("colour", "red").join();
-      node.snapshot().join();
+      Path backups = Files.createDirectory(directory.resolve("backups"));
+      node.backup(backups.resolve("locks.backup")).join();
 
       assertThat(paxos(0, "log", "dump", data(), "--group=locks", "--contains=colour"))
           .singleElement()
@@ -260,13 +301,19 @@ class SeeTheDataTest {
       assertThat(paxos(0, "log", "dump", data(), "--group=locks", "--commands", "--codec=HEX"))
           .anyMatch(it -> it.contains("'hex':"))
           .noneMatch(it -> it.contains("colour"));
-      assertThat(rows(paxos(0, "export", data(), "--group", "locks")))
+      assertThat(rows(paxos(0, "export", backups, "--group", "locks")))
           .satisfiesExactly(
               it -> assertThat(it).contains("'table':'locks'", "'name':'billing'", "'owner':'ann'"),
               it ->
                   assertThat(it)
                       .startsWith("{'table':'entries','key':'colour','value':{'value':'red'"),
               it -> assertThat(it).startsWith("{'table':'tokens','value':"));
+
+      locks.config(Codec.strings()).put("colour", "blue").join();
+      paxos(66, "export", data(), "--group", "locks");
+      assertThat(err).contains("'paxos backup now.backup --group locks'");
+      paxos(66, "export", data());
+      assertThat(err).contains("'paxos backup now.backup --group main'");
     }
   }
 
@@ -305,7 +352,7 @@ class SeeTheDataTest {
     }
 
     assertThat(paxos(66, "export", data())).isEmpty();
-    assertThat(err).contains("no intact snapshot", "paxos snapshot");
+    assertThat(err).contains("no intact snapshot", "paxos backup");
   }
 
   @Test
@@ -353,7 +400,8 @@ class SeeTheDataTest {
 
   @Test
   @Tag("full")
-  void bothToolsShowIdempotencyKeysAndTheDumpShowsRemovals() throws IOException {
+  void theDumpShowsIdempotencyKeysAndRemovalsAndTheExportNoStoredResult() throws IOException {
+    Path backup = directory.resolve("post.backup");
     try (var post = Replica.start(new Post(), this::alone)) {
       post.client().call("key-1", MINUTE, new Write("ann", Instant.EPOCH)).join();
       post.client().call("key-1", MINUTE, new Write("ann", Instant.EPOCH)).join();
@@ -361,7 +409,7 @@ class SeeTheDataTest {
           .failsWithin(MINUTE);
       var unused = post.deliver(Letters::mails, (batch, grant) -> {});
       await().atMost(MINUTE).until(() -> post.read(it -> it.mails().isEmpty()).join());
-      post.node().snapshot().join();
+      post.node().backup(backup).join();
     }
 
     for (String text : List.of("key-1", "ann")) {
@@ -379,21 +427,10 @@ class SeeTheDataTest {
         .singleElement()
         .asString()
         .contains("'command':{'$type':'paxos:sent:mails','lastKey':");
-    List<String> rows = rows(paxos(0, "export", data()));
-    String hash = "be297454-6978-e373-9e6d-6da85c4be9f3"; // half of the SHA-256 of key-1
-    assertThat(rows).noneMatch(it -> it.contains("key-1"));
-    assertThat(rows)
-        .filteredOn(it -> it.contains("'table':'paxos:used'"))
-        .hasSize(2)
-        .anyMatch(it -> it.contains("'key':'" + hash + "','value':{'$bytes':"));
-    String nobody = HexFormat.of().formatHex("NOBODY".getBytes(StandardCharsets.US_ASCII));
-    assertThat(rows)
-        .filteredOn(it -> it.contains("'table':'paxos:expiring'"))
-        .anyMatch(it -> it.contains(hash.replace("-", "") + "00"))
-        .anyMatch(it -> it.contains("06" + nobody));
-    assertThat(rows)
-        .filteredOn(it -> it.contains("'table':'paxos:outcomes'"))
-        .anyMatch(it -> it.contains("ff" + nobody));
+    assertThat(rows(paxos(0, "export", backup)))
+        .singleElement()
+        .asString()
+        .startsWith("{'table':'ids',");
   }
 
   record Stock(Table<String, Integer> counts) {}
@@ -449,15 +486,11 @@ class SeeTheDataTest {
         .contains(
             "{'table':'counts','key':'a','value':2}", "{'table':'counts','key':'c','value':3}")
         .last()
-        .isEqualTo("{'end':{'rows':4,'unfinishedMigrations':[{'table':'counts','version':2}]}}");
-    assertThat(middle)
-        .filteredOn(it -> it.startsWith("{'table':'paxos:migrations',"))
-        .singleElement()
-        .asString()
-        .contains("'rows':1", "'total':3", "'next':{'$bytes':'6162'}", "'end':{'$bytes':'6163'}");
+        .isEqualTo("{'end':{'rows':3,'unfinishedMigrations':[{'table':'counts','version':2}]}}");
+    assertThat(middle).noneMatch(it -> it.contains("paxos:"));
     assertThat(rows(paxos(0, "export", data())))
         .contains("{'table':'counts','key':'c','value':6}")
-        .hasSize(3);
+        .hasSize(2);
     assertThat(err).doesNotContain("unfinished");
   }
 }

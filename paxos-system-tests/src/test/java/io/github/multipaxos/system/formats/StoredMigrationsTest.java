@@ -62,20 +62,21 @@ class StoredMigrationsTest {
   }
 
   @Test
-  void exportsTheSameRowsOfTheHiddenTables() throws IOException {
+  void exportsTheSameRowsWithoutThoseOfTheHiddenTables() throws IOException {
     Path export = directory.resolve("again.jsonl");
 
     assertThat(Commands.paxos().execute("export", backup(), "--to=" + export)).isZero();
 
-    assertThat(hiddenRows(export))
-        .contains("{\"table\":\"paxos:empty\",\"value\":{\"slot\":6,\"version\":2}}")
-        .isEqualTo(hiddenRows(directory.resolve("export.jsonl")));
+    assertThat(rows(export))
+        .isNotEmpty()
+        .isEqualTo(
+            rows(directory.resolve("export.jsonl")).stream()
+                .filter(it -> !it.startsWith("{\"table\":\"paxos:"))
+                .toList());
   }
 
-  private static List<String> hiddenRows(Path export) throws IOException {
-    return Files.readAllLines(export).stream()
-        .filter(it -> it.startsWith("{\"table\":\"paxos:"))
-        .toList();
+  private static List<String> rows(Path export) throws IOException {
+    return Files.readAllLines(export).stream().filter(it -> it.startsWith("{\"table\":")).toList();
   }
 
   private String backup() {

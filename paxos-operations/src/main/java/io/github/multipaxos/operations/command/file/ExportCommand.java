@@ -1,19 +1,22 @@
 package io.github.multipaxos.operations.command.file;
 
+import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.tool.HostDirectory;
 import io.github.multipaxos.log.tool.StoredData;
 import io.github.multipaxos.log.tool.TextFormat;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.node.state.Checkpoint;
+import io.github.multipaxos.node.state.CommandTrail;
 import io.github.multipaxos.operations.command.file.FileCommands.Failure;
-import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,8 +35,8 @@ import picocli.CommandLine.Spec;
       "",
       "It needs no class of the application for a TableMachine, a RecordMachine or the lock"
           + " service. The first line names the slot and the present names of renamed components, each further one has a row, and the last one"
-          + " counts the rows. Of a directory it reads the newest snapshot, and says whether the"
-          + " log goes further. It only reads, also while a node is running. See"
+          + " counts the rows. Of a directory it reads the newest snapshot, and fails if the log"
+          + " has later commands. It only reads, also while a node is running. See"
           + " docs/operate/data.md.",
       ""
     },
@@ -41,7 +44,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  paxos export bank.backup --to bank.jsonl",
-      "  paxos export /var/lib/bank | grep '\"key\":\"ann\"'"
+      "  paxos export bank.backup | grep '\"key\":\"ann\"'"
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -49,10 +52,13 @@ import picocli.CommandLine.Spec;
       "1:exported from an intact snapshot, but other files of the directory are damaged",
       "64:wrong arguments",
       "65:the state has a format that only its application, or a later release, can read",
-      "66:the source is missing, damaged, not migrated or without a snapshot, or the output cannot be written",
+      "66:the source is missing, damaged, not migrated or without a snapshot of its last command, or the output cannot be written",
       "70:internal error of this command"
     })
 final class ExportCommand implements Callable<Integer> {
+
+  /** Begins the names of the library's own tables, which keep results and keys of deleted rows. */
+  private static final String HIDDEN = "paxos:";
 
   private final Decoders decoders;
 
@@ -81,14 +87,6 @@ final class ExportCommand implements Callable<Integer> {
           "Writes a new file, which only its owner can read, and which appears only when it is"
               + " complete. Default: the standard output.")
   private @Nullable Path target;
-
-  @Option(
-      names = "--exact-text",
-      description =
-          "Writes a text with half of a surrogate pair as {\"$$utf16\":HEX}. By default it stays a"
-              + " string, with U+FFFD in place of the half. HEX has four digits for each char, and"
-              + " such a key of a map becomes \"$$utf16:HEX\".")
-  private boolean hasExactTexts;
 
   private final UnfinishedMigrations migrations = new UnfinishedMigrations();
   private long rows;
@@ -126,12 +124,52 @@ final class ExportCommand implements Callable<Integer> {
     if (data.hasStore()) {
       throw StateRows.ofStore(data.path().toString());
     } else if (data.newestSnapshot() == 0) {
-      throw new IOException(
-          data.path()
-              + " has no intact snapshot, and only the application can apply the log. Run 'paxos"
-              + " snapshot' on its node, or export the file of 'paxos backup'. 'paxos log dump"
-              + " --commands' shows the log");
+      throw withoutPresentRows(data, "no intact snapshot");
+    } else if (hasLaterCommands(data)) {
+      throw withoutPresentRows(
+          data, "commands after its newest snapshot, of slot " + data.newestSnapshot());
     }
+  }
+
+  /** Even a tick or the end of a session may change rows, and a vote may be acknowledged. */
+  private static boolean hasLaterCommands(StoredData data) throws IOException {
+    List<Decree> votes = data.openVotes();
+    if (data.lastSlot() > data.chosenThrough() + votes.size() // the log has a gap
+        || votes.stream().anyMatch(ExportCommand::reachesApplication)) {
+      return true;
+    }
+    AtomicBoolean isFound = new AtomicBoolean();
+    data.readDecrees(
+        data.newestSnapshot(),
+        (slot, decree) -> {
+          isFound.set(reachesApplication(decree));
+          return !isFound.get();
+        });
+    return isFound.get();
+  }
+
+  private static boolean reachesApplication(Decree decree) {
+    return decree instanceof Decree.CommandBatch batch
+        && !batch.commands().stream().allMatch(CommandTrail::isAnnouncement);
+  }
+
+  private static IOException withoutPresentRows(StoredData data, String problem)
+      throws IOException {
+    return new IOException(
+        ("%s has %s, and only the application can apply the log. For the present rows, run 'paxos"
+                + " backup now.backup%s' and then 'paxos export now.backup'. If the cluster is"
+                + " down, start it first; if its majority is lost, see 'paxos recover --help'")
+            .formatted(data.path(), problem, groupOption(data)));
+  }
+
+  /** Returns what a backup needs to find the same group, if its host has several. */
+  private static String groupOption(StoredData data) throws IOException {
+    Path directory = data.path().toAbsolutePath().normalize();
+    Path parent = directory.getParent();
+    if (parent != null && parent.endsWith(LogFormat.GROUPS)) {
+      return " --group " + directory.getFileName();
+    }
+    return new HostDirectory(directory).others().isEmpty() ? "" : " --group " + HostDirectory.MAIN;
   }
 
   private void export(StoredData data, ExportOutput out) throws IOException, Failure {
@@ -150,8 +188,8 @@ final class ExportCommand implements Callable<Integer> {
       json.print(spec.commandLine().getOut(), summary);
     }
     note(
-        "exported %s of slot %d (%s)%s"
-            .formatted(TextFormat.count(rows, "row"), slot, summary.get("time"), restOfLog(data)));
+        "exported %s of slot %d (%s)"
+            .formatted(TextFormat.count(rows, "row"), slot, summary.get("time")));
     migrations.notes().forEach(this::note);
   }
 
@@ -185,24 +223,13 @@ final class ExportCommand implements Callable<Integer> {
     out.line(json.text(Map.of("export", header)));
     state.read(
         row -> {
-          out.line(
-              json.text(hasExactTexts ? Objects.requireNonNull(Json.withExactTexts(row)) : row));
           migrations.see(row);
-          rows++;
+          if (!String.valueOf(row.get("table")).startsWith(HIDDEN)) {
+            out.line(json.text(row));
+            rows++;
+          }
         });
     return header;
-  }
-
-  private static String restOfLog(StoredData data) {
-    if (data.backup().isPresent()) {
-      return "";
-    }
-    return data.lastSlot() == data.newestSnapshot()
-        ? (data.damage().isEmpty()
-            ? "; the log ends there"
-            : "; what can be read of the log ends there")
-        : "; the log goes on to slot %d, which 'paxos log dump --commands --from-slot %d' shows"
-            .formatted(data.lastSlot(), data.newestSnapshot() + 1);
   }
 
   private void note(String text) {

@@ -32,7 +32,7 @@ final class JsonOption {
    * output has an encoding that could not represent all characters.
    */
   String text(Object value) {
-    return Json.printable(writer.apply(value));
+    return Json.printable(writer.apply(Json.withExactTexts(value)));
   }
 
   /** Prints an object as one line of JSON if {@code --json} is set. */
