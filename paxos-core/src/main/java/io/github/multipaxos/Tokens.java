@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * and ids. A slot does not serve for these, because the commands of a batch share one.
  *
  * <p>A token is at least the {@linkplain Moment#timeMillis() replicated clock} in microseconds.
- * After a backup is restored, tokens continue at least 17 years above that clock, and still rise
- * with it. So they stay above those that the old cluster drew after the backup, even if a clock was
- * or is wrong. These cases still need right clocks, and fewer than a million tokens a second: a
- * backup from before the cluster was upgraded (level 12), every restore after the first, and a
- * recovery. Tokens fall if a backup from before that upgrade is restored after one from after it.
+ * After a restore or a recovery, tokens continue at least 17 years above that clock, and still rise
+ * with it. So they stay above those that the old cluster drew later, even if a clock was or is
+ * wrong. These cases still need right clocks, and fewer than a million tokens a second: data from
+ * before the cluster was upgraded (level 12), and every restore or recovery after the first. Tokens
+ * fall if a backup from before that upgrade is restored after one from after it.
  *
  * <p>Until the year 2130 tokens stay below 2<sup>53</sup>, so that JSON carries them exactly. A
  * source can be a component of a record that {@code CborSnapshots} stores. Not thread-safe.
@@ -28,7 +28,7 @@ public final class Tokens {
   private static final long MAX_MILLIS = Long.MAX_VALUE / 2 / PER_MILLISECOND;
 
   /**
-   * Only the restore of a backup of level 12 or later begins a log at this slot or above. It
+   * Only a restore or a recovery of level 12 or later continues a log at this slot or above. It
    * chooses a slot that exceeds all tokens of the old cluster. Lower slots must not count, because
    * earlier releases of the library have applied them without this rule.
    */
@@ -63,7 +63,9 @@ public final class Tokens {
     return first;
   }
 
-  /** The clock counts after a restore too, because a recovery uses the lost slots again. */
+  /**
+   * The clock counts after a restore too, because an earlier release may recover without a jump.
+   */
   private static long lowestAt(Moment at) {
     long micros = Math.max(0, Math.min(at.timeMillis(), MAX_MILLIS)) * PER_MILLISECOND;
     boolean isRestored = at.slot() >= RESTORED_SLOTS && at.slot() < MAX_EXACT;

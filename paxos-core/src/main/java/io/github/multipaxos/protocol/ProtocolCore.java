@@ -174,6 +174,8 @@ public final class ProtocolCore {
       roles.states().setInDoubt(isInDoubt);
     } else if (event instanceof Event.SnapshotTaken taken) {
       retainedLog.onSnapshotTaken(taken);
+    } else if (event instanceof Event.Jumped jumped) {
+      retainedLog.install(jumped.snapshot(), epoch.configuration());
     } else if (event instanceof Event.SnapshotDue due) {
       retainedLog.onSnapshotDue(due.newestSlot());
     } else if (event instanceof Event.PartStored stored) {

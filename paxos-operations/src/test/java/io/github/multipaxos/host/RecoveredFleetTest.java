@@ -7,34 +7,39 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The hosts that join a recovered fleet first get a snapshot of its predecessor, with the id of
- * that cluster. That is no second history (rule F10).
+ * Hosts join a fleet that continues the data of another. After a restore, they first get a snapshot
+ * with the id of that predecessor, which is no second history (rule F10).
  */
 class RecoveredFleetTest {
+
+  private static final String RECOVER = "recover /host-3 --all --in-place --accept-data-loss";
+  private static final String RESTORE = "restore /main.backup --group main --to /host-3";
 
   @TempDir private Path root;
 
   private VirtualFleet fleet;
   private long predecessor;
 
-  @BeforeEach
-  void recover() throws IOException {
+  private void continueBy(String command) throws IOException {
     try (VirtualFleet old = new VirtualFleet(root, 3, "main").startAll()) {
       old.plus(3, "main", 5);
       old.pass(Duration.ofSeconds(5));
-      old.join(old.node(3, "main").snapshot());
+      old.join(old.node(3, "main").backup(root.resolve("main.backup")));
       predecessor = old.node(3, "main").status().members().clusterId();
       old.stop(1, 2, 3);
       old.lose(1, "");
       old.lose(2, "");
-      Operator.paxos(
-          old, 0, "recover /host-3 --all --in-place --host 3 --accept-data-loss --cluster shop-2");
+      if (command.equals(RESTORE)) {
+        old.lose(3, "");
+      }
+      Operator.paxos(old, 0, command + " --host 3 --cluster shop-2");
     }
 
     fleet = new VirtualFleet(root, 3, "main");
@@ -50,9 +55,11 @@ class RecoveredFleetTest {
     fleet.close();
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {RECOVER, RESTORE})
   @Tag("full")
-  void joiningHostsDivideNobody() throws IOException {
+  void joiningHostsDivideNobody(String command) throws IOException {
+    continueBy(command);
     assertJoinUndivided();
 
     fleet.lose(1, "");
@@ -63,6 +70,7 @@ class RecoveredFleetTest {
   @Test
   @Tag("full")
   void aHostThatWasWithdrawnWhileItCaughtUpJoinsAgain() throws IOException {
+    continueBy(RESTORE);
     fleet.startAll().complete();
     fleet.lose(1, "");
     fleet.startAll();

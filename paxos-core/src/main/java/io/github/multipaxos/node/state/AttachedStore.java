@@ -292,10 +292,8 @@ public final class AttachedStore {
    */
   void requireNothingBeyond(Checkpoint snapshot) throws StateMachineFailure {
     SlotMark mark = found;
-    boolean isRestoredBackup =
-        snapshot.slot() > 1 && snapshot.prefixes().after(snapshot.slot() - 1) == 0;
     if (mark != null
-        && isRestoredBackup
+        && snapshot.prefixes().endsWithJump()
         && mark.slot() <= snapshot.slot()
         && mark.incarnation() != self.incarnation()
         && mark.hash() != snapshot.hash()) {

@@ -2,7 +2,6 @@ package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.node.state.erase.Erasures;
-import io.github.multipaxos.node.state.hash.PrefixHashes;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -51,21 +50,10 @@ public final class BackupContent {
    * @param slot must be above the slot of the backup
    */
   public void writeTo(long slot, OutputStream out) throws IOException {
-    PrefixHashes prefixes = new PrefixHashes(); // the old hashes use the old slot numbers
-    prefixes.add(slot, state.hash());
-    new Checkpoint(
-            state.configuration(),
-            slot,
-            state.timeMillis(),
-            state.hash(),
-            prefixes,
-            state.results(),
-            state.applied(),
-            state.skips(),
-            state.names().withoutMembers(),
-            Erasures.UNKNOWN,
-            state.written(),
-            application::transferTo)
+    state
+        .at(slot)
+        .with(state.names().withoutMembers(), state.written(), application::transferTo)
+        .with(Erasures.UNKNOWN)
         .writeTo(new DataOutputStream(out));
   }
 }

@@ -119,6 +119,25 @@ public record Checkpoint(
         other);
   }
 
+  /** Returns the same state as that of a later slot; see {@link SlotJump}. */
+  Checkpoint at(long later) {
+    PrefixHashes only = new PrefixHashes(); // the old hashes use the old slot numbers
+    only.add(later, hash);
+    return new Checkpoint(
+        configuration,
+        later,
+        timeMillis,
+        hash,
+        only,
+        results,
+        applied,
+        skips,
+        names,
+        erasures,
+        written,
+        application);
+  }
+
   Checkpoint with(Erasures known) {
     return new Checkpoint(
         configuration,

@@ -167,7 +167,7 @@ public final class RetainedLog {
   /**
    * Installs a fetched snapshot, unless the commit index has already reached its slot (rule L7).
    */
-  private void install(SnapshotId snapshot, ClusterConfiguration configuration) {
+  public void install(SnapshotId snapshot, ClusterConfiguration configuration) {
     long before = learner.chosenThrough();
     if (snapshot.slot() > dueAbove && snapshot.slot() <= before) {
       outbox.task(new StorageTask.Adopt(snapshot));

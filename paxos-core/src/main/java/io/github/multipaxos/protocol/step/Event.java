@@ -224,6 +224,14 @@ public sealed interface Event {
   record SnapshotTaken(long slot, long compactThrough) implements Event {}
 
   /**
+   * The only member of a recovered cluster has stored its state under a later slot, and has not
+   * campaigned yet. The snapshot is installed like one of a peer (rule L7).
+   *
+   * @param snapshot the snapshot, which is durable
+   */
+  record Jumped(SnapshotId snapshot) implements Event {}
+
+  /**
    * A witness needs a newer snapshot in order to compact its log. It must fetch the snapshot from a
    * peer, because it has no state machine (rule L14).
    *

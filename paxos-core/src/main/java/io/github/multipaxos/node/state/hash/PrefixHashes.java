@@ -46,6 +46,11 @@ public final class PrefixHashes {
     return newest;
   }
 
+  /** Returns whether the log has left out the slot before the newest one. */
+  public boolean endsWithJump() {
+    return newest > 1 && after(newest - 1) == 0;
+  }
+
   /** Stores the hash of the log up to and including {@code slot}, which becomes the newest slot. */
   public void add(long slot, long hash) {
     AtomicLongArray rings = hashes;
