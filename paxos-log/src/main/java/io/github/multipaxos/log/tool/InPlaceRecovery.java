@@ -96,7 +96,7 @@ public final class InPlaceRecovery implements Closeable {
         if (recovery.isHalfDone(plan)) {
           throw recovery.interrupted(plan);
         } else if (Files.exists(recovery.marker)) {
-          // The old logs will be read again, so other survivors and --keep-unproved still matter.
+          // The old logs will be read again, so other survivors still matter.
           throw new IOException(
               "'paxos recover --in-place' was interrupted in "
                   + root
@@ -104,6 +104,11 @@ public final class InPlaceRecovery implements Closeable {
         }
       }
     }
+  }
+
+  /** Returns stored options without one that only earlier releases take. */
+  public static String optionsIn(String stored) {
+    return stored.replace(" --keep-unproved", "");
   }
 
   private IOException interrupted(RecoveryPlan plan) {

@@ -38,7 +38,10 @@ record RecoveryPlan(String options, String retired, boolean isWholeHost, List<St
       List<String> groups = List.of(values.get(4).split(",", -1));
       if (HostDirectory.isName(values.get(2)) && groups.stream().allMatch(HostDirectory::isName)) {
         return new RecoveryPlan(
-            values.get(1), values.get(2), Boolean.parseBoolean(values.get(3)), groups);
+            InPlaceRecovery.optionsIn(values.get(1)),
+            values.get(2),
+            Boolean.parseBoolean(values.get(3)),
+            groups);
       }
     }
     throw new IOException(

@@ -16,9 +16,6 @@ import java.util.Map;
  */
 public record RecoveryReport(SurvivingHistory history) {
 
-  /** The option of the commands that the report recommends. */
-  public static final String KEEP_UNPROVED = "--keep-unproved";
-
   /** Returns the report as human-readable text. */
   public String text() {
     StringBuilder text = new StringBuilder();
@@ -38,26 +35,15 @@ public record RecoveryReport(SurvivingHistory history) {
                 + " in "
                 + TextFormat.slots(chosen + 1, through)
                 + "; clients may have been told that they failed");
-    if (history.hasUnproved()) {
+    if (history.provedThrough() < through) {
       line(
           text,
-          "not a proved prefix",
-          KEEP_UNPROVED
-              + " keeps votes in slots where the missing voters may have chosen other commands");
+          "kept without proof",
+          TextFormat.slots(history.provedThrough() + 1, through)
+              + ", where the missing voters may have chosen other commands");
     }
     if (history.leftOutThrough() > 0) {
       line(text, "left out", leftOut(through + 1));
-    }
-    if (history.endsBeforeUnproved()) {
-      line(
-          text,
-          "unproved",
-          "slot "
-              + (through + 1)
-              + " has a vote for the last known leader, which may have been acknowledged, or"
-              + " replaced by another command; "
-              + KEEP_UNPROVED
-              + " keeps such votes");
     }
     line(
         text,

@@ -47,8 +47,7 @@ public record SimulatedCommands(
 
   /** Recovers from one data directory, and returns the id of the first member. */
   public NodeId recover(Path directory) throws IOException {
-    SurvivingHistory history =
-        new SurvivingHistory(List.of(Survivor.in(directory, line -> {})), false);
+    SurvivingHistory history = new SurvivingHistory(List.of(Survivor.in(directory, line -> {})));
     history.requireAnythingKept();
     return write(history.successor(), new RecoveredCluster(history, line -> {}), target);
   }
@@ -66,7 +65,7 @@ public record SimulatedCommands(
       Map<String, InPlaceRecovery.Writer> writers = new LinkedHashMap<>();
       for (String group : groups) {
         Survivor old = Survivor.inLocked(new HostDirectory(target).of(group), line -> {});
-        SurvivingHistory history = new SurvivingHistory(List.of(old), false);
+        SurvivingHistory history = new SurvivingHistory(List.of(old));
         RecoveredCluster data = new RecoveredCluster(history, line -> {});
         if (!old.identity().cluster().equals(cluster)) {
           writers.put(group, to -> write(history.successor(), data, to));

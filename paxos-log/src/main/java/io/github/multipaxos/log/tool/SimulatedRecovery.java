@@ -3,9 +3,11 @@ package io.github.multipaxos.log.tool;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.inspect.NoHistoryException;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.spi.DurableLog;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs the reading, merging and copying of {@code paxos recover} on simulated storage. */
 public final class SimulatedRecovery {
@@ -25,6 +27,11 @@ public final class SimulatedRecovery {
       this.survivor = Survivor.in(files);
     }
 
+    /** Returns the latest vote in a slot that the node did not know to be chosen. */
+    public Optional<Vote> openVoteIn(long slot) {
+      return Optional.ofNullable(survivor.state().votes().get(slot));
+    }
+
     /** Returns whether a directory was refused only because it has nothing to recover. */
     public static boolean lacksHistory(IOException refusal) {
       return refusal instanceof NoHistoryException;
@@ -32,13 +39,12 @@ public final class SimulatedRecovery {
   }
 
   /**
-   * Merges directories, as the command does without options.
+   * Merges directories, as the command does.
    *
    * @throws IOException if the command refuses to merge them
    */
   public SimulatedRecovery(List<Directory> directories) throws IOException {
-    this.history =
-        new SurvivingHistory(directories.stream().map(it -> it.survivor).toList(), false);
+    this.history = new SurvivingHistory(directories.stream().map(it -> it.survivor).toList());
   }
 
   /** Appends the recovered history to an open, empty log. */
@@ -50,6 +56,11 @@ public final class SimulatedRecovery {
   /** Returns the last slot of the recovered history. */
   public long throughSlot() {
     return history.throughSlot();
+  }
+
+  /** Returns the last slot before the first vote that is kept without proof. */
+  public long provedThrough() {
+    return history.provedThrough();
   }
 
   /** Returns the configuration after the last slot. */

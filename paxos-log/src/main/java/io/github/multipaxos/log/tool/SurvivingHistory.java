@@ -31,7 +31,9 @@ import java.util.stream.Stream;
  *   <li>if the survivors have a member of every accept quorum, with what a new leader would propose
  *       (rules P3 and M4): the vote of the highest ballot, or a no-op. No other decree can have
  *       been chosen there;
- *   <li>on request, with an unproved vote in the highest ballot that any survivor has promised.
+ *   <li>otherwise with the vote of the highest ballot. It is unproved, because the missing members
+ *       may have chosen another decree. But a member learns last that its vote is chosen, so the
+ *       last acknowledged commands are usually such votes.
  * </ul>
  *
  * <p>It ends before the first slot to which none of these applies. The missing members may have
@@ -49,17 +51,15 @@ public final class SurvivingHistory {
   private ClusterConfiguration members;
   private long uncertainCommands;
   private long firstUncertain;
-  private boolean hasUnproved;
+  private long firstUnproved;
 
   /**
    * Merges the logs of the surviving members.
    *
-   * @param keepsUnproved whether to keep the votes for the last known leader, although the missing
-   *     members may have chosen other decrees in their slots
    * @throws IOException if they belong to different clusters, or if two directories belong to the
    *     same node
    */
-  public SurvivingHistory(List<Survivor> survivors, boolean keepsUnproved) throws IOException {
+  public SurvivingHistory(List<Survivor> survivors) throws IOException {
     this.survivors = List.copyOf(survivors);
     this.base =
         survivors.stream()
@@ -71,7 +71,7 @@ public final class SurvivingHistory {
     this.lastBallot =
         survivors.stream().map(it -> it.state().promised()).max(Ballot::compareTo).orElseThrow();
     this.slots = new SurvivingSlots(survivors, throughSlot());
-    adopt(keepsUnproved);
+    adopt();
     this.leftOut = slots.after(throughSlot(), members.epoch());
   }
 
@@ -132,17 +132,17 @@ public final class SurvivingHistory {
     }
   }
 
-  private void adopt(boolean keepsUnproved) {
+  private void adopt() {
     long last = lastUsedSlot();
     for (long slot = throughSlot() + 1; slot <= last; slot++) {
       Optional<Decree> chosen = provedChosen(slot);
       Optional<Decree> safe = chosen.isPresent() ? chosen : proposedByNewLeader(slot);
-      Optional<Decree> kept = safe.isEmpty() && keepsUnproved ? proposedByLastLeader(slot) : safe;
+      Optional<Decree> kept = safe.isPresent() ? safe : unprovedVote(slot);
       if (kept.isEmpty()) {
         return;
       }
       adopted.put(slot, kept.get());
-      hasUnproved |= safe.isEmpty();
+      firstUnproved = firstUnproved == 0 && safe.isEmpty() ? slot : firstUnproved;
       if (chosen.isEmpty() && (safe.isEmpty() || !isDecided(slot))) {
         firstUncertain = firstUncertain == 0 ? slot : firstUncertain;
         uncertainCommands += commandsIn(kept.get());
@@ -194,10 +194,12 @@ public final class SurvivingHistory {
     return slot <= settledThrough() || lastBallot.epoch() > members.epoch();
   }
 
-  private Optional<Decree> proposedByLastLeader(long slot) {
+  /** A stop sign that is outvoted says nothing about the decree of its slot (rule M4). */
+  private Optional<Decree> unprovedVote(long slot) {
     return slots
         .highestVote(slot, members.epoch())
-        .filter(vote -> vote.ballot().equals(lastBallot))
+        .filter(
+            it -> !(it.decree() instanceof StopSign && slots.isOutvotedAfter(slot, it.ballot())))
         .map(Vote::decree);
   }
 
@@ -290,14 +292,9 @@ public final class SurvivingHistory {
     return leftOut.values().stream().mapToLong(SurvivingHistory::commandsIn).sum();
   }
 
-  /** Returns whether the history has votes in slots where other decrees may have been chosen. */
-  boolean hasUnproved() {
-    return hasUnproved;
-  }
-
-  /** Returns whether the history would be longer if it kept unproved votes. */
-  boolean endsBeforeUnproved() {
-    return proposedByLastLeader(throughSlot() + 1).isPresent();
+  /** Returns the slot through which the missing members can have chosen no other decrees. */
+  long provedThrough() {
+    return firstUnproved == 0 ? throughSlot() : firstUnproved - 1;
   }
 
   /** Returns the last slot after the history that the survivors know to be used; 0 for none. */
@@ -308,7 +305,7 @@ public final class SurvivingHistory {
 
   /** Returns whether the history has every command that the cluster can have acknowledged. */
   public boolean isComplete() {
-    return !hasUnproved && leftOutThrough() == 0 && seesEveryChoiceFrom(throughSlot() + 1);
+    return firstUnproved == 0 && leftOutThrough() == 0 && seesEveryChoiceFrom(throughSlot() + 1);
   }
 
   /**

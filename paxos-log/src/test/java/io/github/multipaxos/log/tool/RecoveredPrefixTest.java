@@ -90,7 +90,7 @@ class RecoveredPrefixTest {
   }
 
   private void check(List<Survivor> survivors, int intact, int subset) throws IOException {
-    SurvivingHistory history = new SurvivingHistory(survivors, false);
+    SurvivingHistory history = new SurvivingHistory(survivors);
     List<Decree> kept = recovered(history, directory.resolve("new-" + subset));
     String report = new RecoveryReport(history).text();
 
@@ -102,8 +102,12 @@ class RecoveredPrefixTest {
     if (history.isComplete()) {
       chosen.forEach((slot, it) -> assertThat(kept.get((int) (slot - 1))).as(report).isEqualTo(it));
     } else {
-      assertThat(history.uncertainCommands() == 0 || survivors.size() > 1).as(report).isTrue();
-      for (long slot = 1; slot <= kept.size(); slot++) {
+      assertThat(history.provedThrough() == history.chosenThrough() || survivors.size() > 1)
+          .as(report)
+          .isTrue();
+      long next = kept.size() + 1;
+      assertThat(survivors).as(report).noneMatch(it -> it.votesAfter(0).containsKey(next));
+      for (long slot = 1; slot <= history.provedThrough(); slot++) {
         Decree found = kept.get((int) slot - 1);
         assertThat(found).as(report).isEqualTo(chosen.getOrDefault(slot, found));
       }

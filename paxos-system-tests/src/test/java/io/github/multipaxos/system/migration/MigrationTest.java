@@ -382,6 +382,7 @@ class MigrationTest {
     assertThat(store().steps()).isEqualTo(110);
   }
 
+  /** The damaged frame also said that the slot before it is chosen. */
   @Test
   void aMajorityThatHasLostACommandEndsBeforeIt() throws IOException {
     damage("n1", "step:107");
@@ -390,18 +391,7 @@ class MigrationTest {
     assertThat(migrate(shop, "13")).isEqualTo(64);
     assertThat(migrate(shop, "13", LOSS)).as(err).isZero();
 
-    assertThat(out).containsPattern("left out +slots 125 to 129").contains("--keep-unproved");
-    assertThat(store().steps()).isEqualTo(105);
-  }
-
-  /** The damaged frame also said that the slot before it is chosen. */
-  @Test
-  void unprovedVotesAreKeptOnRequest() throws IOException {
-    damage("n1", "step:107");
-
-    assertThat(migrate(shop, "13", LOSS, "--keep-unproved")).as(err).isZero();
-
-    assertThat(out).containsPattern("left out +slots 126 to 129").contains("not a proved prefix");
+    assertThat(out).containsPattern("left out +slots 126 to 129").contains("kept without proof");
     assertThat(store().steps()).isEqualTo(106);
   }
 

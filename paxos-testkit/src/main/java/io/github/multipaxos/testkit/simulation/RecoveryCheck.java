@@ -4,17 +4,21 @@ import io.github.multipaxos.log.tool.SimulatedRecovery;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.StopSign;
+import io.github.multipaxos.model.Vote;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks invariant I27 on the tier {@link Tier#FULL}: {@code paxos recover} gives a prefix of the
- * history from any of the directories at any moment, and all of it from enough of them. The check
- * works on copies and has its own random numbers, so it does not change the run.
+ * history from any of the directories at any moment, and all of it from enough of them. Beyond what
+ * it can prove, it keeps the chosen commands that they have votes for. The check works on copies
+ * and has its own random numbers, so it does not change the run.
  */
 final class RecoveryCheck {
 
@@ -78,7 +82,9 @@ final class RecoveryCheck {
       return;
     }
     try {
-      requirePrefix(given, recovery, RecoveredLog.decreesOf(recovery, random));
+      SortedMap<Long, Decree> decrees = RecoveredLog.decreesOf(recovery, random);
+      requirePrefix(given, recovery, decrees.headMap(recovery.provedThrough() + 1));
+      requireVotesKept(given, recovery, decrees);
     } catch (IOException e) {
       throw failure(recovery, "writes a log that cannot be read: " + e.getMessage());
     }
@@ -96,9 +102,9 @@ final class RecoveryCheck {
                 "puts " + decree + " into slot " + slot + ", where " + chosen.get() + " is chosen");
           }
         });
-    long through = recovery.throughSlot();
+    long through = recovery.provedThrough();
     if (through <= world.global().chosenThrough()) {
-      if (recovery.members().epoch() != epochAfter(through)) {
+      if (through == recovery.throughSlot() && recovery.members().epoch() != epochAfter(through)) {
         throw failure(recovery, "ends in epoch " + recovery.members().epoch());
       }
       return;
@@ -110,6 +116,31 @@ final class RecoveryCheck {
       throw failure(recovery, "keeps slots in which the other nodes can still choose anything");
     }
     world.coverage().mark("recovery fills open slots");
+  }
+
+  /** Checks the first slot in which the recovered history leaves the chosen one. */
+  private void requireVotesKept(
+      List<LeftDirectory> given, SimulatedRecovery recovery, SortedMap<Long, Decree> decrees) {
+    long slot = recovery.provedThrough() + 1;
+    while (decrees.containsKey(slot) && decrees.get(slot).equals(chosenOrNull(slot))) {
+      world.coverage().mark("recovery keeps a chosen vote without proof");
+      slot++;
+    }
+    long next = slot;
+    Optional<Vote> highest =
+        given.stream()
+            .flatMap(it -> it.content().openVoteIn(next).stream())
+            .max(Comparator.comparing(Vote::ballot));
+    if (given.stream().allMatch(LeftDirectory::isIntact)
+        && highest.isPresent()
+        && highest.get().decree() instanceof Decree.CommandBatch batch
+        && batch.equals(chosenOrNull(slot))) {
+      throw failure(recovery, "drops the chosen commands of slot " + slot + ", which it was given");
+    }
+  }
+
+  private @Nullable Decree chosenOrNull(long slot) {
+    return world.global().chosen(slot).orElse(null);
   }
 
   private void requireEnough(List<LeftDirectory> given, SimulatedRecovery recovery) {

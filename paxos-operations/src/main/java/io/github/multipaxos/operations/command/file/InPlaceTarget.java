@@ -34,15 +34,13 @@ record InPlaceTarget(Path root, HostOptions hosts, ClusterId cluster, String opt
   private static final String RECORD = "in-place=";
 
   /** Returns the first of the directories as the target. */
-  static InPlaceTarget of(
-      List<Path> directories, HostOptions hosts, ClusterId cluster, boolean keepsUnproved)
+  static InPlaceTarget of(List<Path> directories, HostOptions hosts, ClusterId cluster)
       throws IOException {
     SortedSet<String> others = new TreeSet<>();
     for (Path other : directories.subList(1, directories.size())) {
       others.add(" " + asArgument(other));
     }
-    String unproved = keepsUnproved ? " " + SurvivorsCommand.KEEP_UNPROVED : "";
-    String options = hosts.text() + "--cluster " + cluster + unproved + String.join("", others);
+    String options = hosts.text() + "--cluster " + cluster + String.join("", others);
     return new InPlaceTarget(directories.get(0), hosts, cluster, options);
   }
 
@@ -127,7 +125,7 @@ record InPlaceTarget(Path root, HostOptions hosts, ClusterId cluster, String opt
     return Files.readAllLines(origin).stream()
         .reduce((earlier, later) -> later)
         .filter(it -> it.startsWith(RECORD))
-        .map(it -> it.substring(RECORD.length()));
+        .map(it -> InPlaceRecovery.optionsIn(it.substring(RECORD.length())));
   }
 
   /**

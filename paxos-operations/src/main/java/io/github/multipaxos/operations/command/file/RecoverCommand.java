@@ -39,29 +39,28 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Examples for a Replica, or another host, that has the id 1:",
-      "  paxos recover /var/lib/bank --all --keep-unproved",
+      "  paxos recover /var/lib/bank --all",
       "  paxos recover /var/lib/bank --all --in-place --host 1 \\",
-      "      --cluster bank-2 --accept-data-loss --keep-unproved",
+      "      --cluster bank-2 --accept-data-loss",
       "",
       "Examples for a node without a host, such as kv-server with --members:",
-      "  paxos recover /data/kv --keep-unproved",
+      "  paxos recover /data/kv",
       "  paxos recover /data/kv --in-place \\",
-      "      --cluster shop-2 --accept-data-loss --keep-unproved",
+      "      --cluster shop-2 --accept-data-loss",
       "",
       "What is kept:",
       "Use the latest directory of each member. With an older copy, the report may wrongly"
           + " say that nothing is lost. Every acknowledged command is kept if the missing members"
           + " could not have committed a command by themselves; with --json, the field complete"
-          + " says so. Otherwise the commands are kept up to the first one without proof, which"
-          + " gives a state that the old cluster really had. A command has proof if a member has"
-          + " recorded it as committed, or if the directories have enough votes of one ballot for"
-          + " it. With --keep-unproved, you risk keeping a command that was never committed.",
+          + " says so. Otherwise every command is kept for which a directory has a vote, up to"
+          + " the first slot that none of them has. The last ones may never have been committed.",
       "",
       "Before and after:",
       "Stop the servers first, because this command cannot always detect them. It needs"
-          + " room for a second copy of the data. Restart every client that uses a session,"
-          + " because the new cluster reuses the slots by which sessions are identified. Move the"
-          + " files of your own store on disk away before you start the recovered member.",
+          + " room for a second copy of the data. Move the files of your own store on disk away"
+          + " before you start the recovered member. Before it serves, that member replays its log"
+          + " and takes a snapshot. Its slots then continue at a number that is derived from its"
+          + " clock, so that no fencing token falls and no session id repeats. Check that clock.",
       "",
       "A forgotten survivor or option:",
       "As long as no server has started on the result of --in-place, run the corrected"
@@ -120,7 +119,7 @@ final class RecoverCommand extends SurvivorsCommand {
     }
     Path root = directories().get(0);
     hosts.checkInPlace(spec(), root);
-    InPlaceTarget target = InPlaceTarget.of(directories(), hosts, cluster, keepsUnproved());
+    InPlaceTarget target = InPlaceTarget.of(directories(), hosts, cluster);
     try (InPlaceRecovery recovery = InPlaceRecovery.lock(root)) {
       replaced.addAll(recovery.directories());
       recovery.resume(target.options());

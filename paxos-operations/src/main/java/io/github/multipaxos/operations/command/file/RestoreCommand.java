@@ -58,7 +58,7 @@ import picocli.CommandLine.Spec;
       "2. On every host, move the group's files to a new directory outside DATA. For a"
           + " recovery, leave them in place on the first host.",
       "3. On the first host, run 'paxos restore FILE --group NAME --to DATA', or 'paxos"
-          + " recover DATA --group NAME --in-place --accept-data-loss --keep-unproved' with copies"
+          + " recover DATA --group NAME --in-place --accept-data-loss' with copies"
           + " of the other survivors' files after DATA. Add --host, and --cluster with a new"
           + " name.",
       "4. On every host, set groups.NAME.cluster to the value that the command prints."

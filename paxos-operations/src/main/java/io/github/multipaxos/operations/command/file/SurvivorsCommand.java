@@ -33,8 +33,6 @@ import picocli.CommandLine.Spec;
  */
 abstract class SurvivorsCommand implements Callable<Integer> {
 
-  static final String KEEP_UNPROVED = RecoveryReport.KEEP_UNPROVED;
-
   @SuppressWarnings("NullAway.Init") // set by picocli
   @Spec
   private CommandSpec spec;
@@ -66,14 +64,6 @@ abstract class SurvivorsCommand implements Callable<Integer> {
       names = "--accept-data-loss",
       description = "Confirms that acknowledged commands may be lost.")
   private boolean isConfirmed;
-
-  @Option(
-      names = KEEP_UNPROVED,
-      description =
-          "Without a majority, also keeps the last known leader's proposals that follow the chosen"
-              + " commands without a gap. They are often the last acknowledged commands, but the"
-              + " missing members may have chosen others in their place.")
-  private boolean keepsUnproved;
 
   SurvivorsCommand(JsonOption json) {
     this.json = json;
@@ -129,10 +119,6 @@ abstract class SurvivorsCommand implements Callable<Integer> {
 
   final JsonOption json() {
     return json;
-  }
-
-  final boolean keepsUnproved() {
-    return keepsUnproved;
   }
 
   final List<Path> directories() {
@@ -226,7 +212,7 @@ abstract class SurvivorsCommand implements Callable<Integer> {
               ? Survivor.inLocked(directory, this::progress)
               : Survivor.in(directory, this::progress));
     }
-    return new SurvivingHistory(survivors, keepsUnproved);
+    return new SurvivingHistory(survivors);
   }
 
   /** Returns how a group is written: from {@code kept}, or if that is null from its directories. */

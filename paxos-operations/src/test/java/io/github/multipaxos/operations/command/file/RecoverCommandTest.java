@@ -158,7 +158,7 @@ class RecoverCommandTest {
         .containsSubsequence("chosen through", "slot 1")
         .containsSubsequence("votes after that", "1, in slot 2")
         .containsSubsequence("missing voters", "[1, 3, 4, 5]")
-        .containsSubsequence("left out", "slot 2, of which these directories have 1 command")
+        .containsSubsequence("kept without proof", "slot 2")
         .contains("nothing was written");
     assertThat(Files.list(directory)).containsExactly(left);
   }
@@ -461,18 +461,36 @@ class RecoverCommandTest {
     assertThat(write(directory.resolve("new"), left)).as(err.toString()).isZero();
 
     RecoveredState state = open(directory.resolve("new"), decrees);
-    assertThat(decrees).containsExactly(decree("one"));
+    assertThat(decrees).containsExactly(decree("one"), decree("two"));
     assertThat(state.learnt()).isEmpty();
     assertThat(state.votes()).isEmpty();
     assertThat(out.toString())
-        .containsSubsequence("left out", "slots 2 to 5, of which these directories have 3 commands")
-        .containsSubsequence("unproved", "slot 2 has a vote", "--keep-unproved keeps")
-        .doesNotContain("not a proved prefix");
-
-    assertThat(run(left, "--keep-unproved")).isZero();
-    assertThat(out.toString())
-        .containsSubsequence("1 command in slot 2", "not a proved prefix", "--keep-unproved")
+        .containsSubsequence("1 command in slot 2", "kept without proof", "slot 2")
         .contains("slots 3 to 5, of which these directories have 2 commands");
+  }
+
+  /** The next leader had only begun to propose the open slots again. */
+  @Test
+  void keepsTheVotesForAnEarlierLeader() throws IOException {
+    Path left = survivor(2, voted(1, 1, "one"), voted(2, 1, "old"), voted(3, 1, "three"));
+    Path other = survivor(4, voted(2, 2, "two"));
+    List<Decree> decrees = new ArrayList<>();
+
+    assertThat(write(directory.resolve("new"), left, other)).as(err.toString()).isZero();
+
+    open(directory.resolve("new"), decrees);
+    assertThat(decrees).containsExactly(decree("one"), decree("two"), decree("three"));
+  }
+
+  @Test
+  void endsBeforeAnUnprovedStopSignThatIsOutvoted() throws IOException {
+    ClusterConfiguration next = ClusterConfiguration.first(VOTERS).completed(node -> 1);
+    Vote sign = new Vote(new Ballot(1, NodeId.of(1)), new StopSign(next, NodeId.of(1)));
+    Path left = survivor(2, voted(1, 1, "one"), new LogRecord.Voted(2, sign), voted(3, 2, "three"));
+
+    assertThat(run(left, "--json")).as(err.toString()).isZero();
+
+    assertThat(out.toString()).contains("lastSlot=1", "leftOutThroughSlot=3");
   }
 
   /** The power failed before node 2 had recorded that the sign, for which it voted, is chosen. */
@@ -504,7 +522,7 @@ class RecoverCommandTest {
             new LogRecord.Voted(3, new Vote(Ballot.lowestOf(1), flat("three"))));
     List<Decree> decrees = new ArrayList<>();
 
-    assertThat(write(directory.resolve("new"), left, "--keep-unproved")).as("%s", err).isZero();
+    assertThat(write(directory.resolve("new"), left)).as("%s", err).isZero();
 
     RecoveredState state = open(directory.resolve("new"), decrees);
     assertThat(state.configuration().orElseThrow().versions().level()).isEqualTo(4);
@@ -518,7 +536,7 @@ class RecoverCommandTest {
     Path left = survivor(2, new LogRecord.Voted(1, new Vote(Ballot.lowestOf(1), flat("one"))));
     List<Decree> decrees = new ArrayList<>();
 
-    assertThat(write(directory.resolve("new"), left, "--keep-unproved")).as("%s", err).isZero();
+    assertThat(write(directory.resolve("new"), left)).as("%s", err).isZero();
 
     RecoveredState state = open(directory.resolve("new"), decrees);
     assertThat(state.configuration().orElseThrow().versions().level()).isEqualTo(3);
@@ -527,7 +545,7 @@ class RecoverCommandTest {
 
   /** Unconfirmed directories prove nothing by what they lack, but their votes were cast. */
   @Test
-  void keepsWhatAnAcceptQuorumHasVotedForInOneBallot() throws IOException {
+  void takesOnlyTheVotesOfAnAcceptQuorumInOneBallotAsProof() throws IOException {
     Path one = survivor(1, voted(1, 1, "one"), voted(2, 1, "two"));
     Path two = survivor(2, voted(1, 1, "one"), voted(2, 2, "two"));
     Path three = survivor(3, voted(1, 1, "one"), voted(2, 2, "two"));
@@ -537,7 +555,10 @@ class RecoverCommandTest {
     assertThat(write(directory.resolve("new"), one, two, three)).as(err.toString()).isZero();
 
     open(directory.resolve("new"), decrees);
-    assertThat(decrees).containsExactly(decree("one"));
+    assertThat(decrees).containsExactly(decree("one"), decree("two"));
+    assertThat(out.toString())
+        .contains("through slot 1, which was chosen")
+        .containsPattern("kept without proof +slot 2,");
   }
 
   /** The missing voters may have chosen anything instead of the sign that makes node 2 enough. */
@@ -558,7 +579,7 @@ class RecoverCommandTest {
       log.append(List.of(new LogRecord.Voted(1, vote)), () -> {});
     }
 
-    assertThat(run(left, "--keep-unproved", "--json")).as(err.toString()).isZero();
+    assertThat(run(left, "--json")).as(err.toString()).isZero();
 
     assertThat(out.toString()).contains("lastSlot=1", "complete=false");
   }

@@ -109,8 +109,7 @@ class RecoverInPlaceTest {
 
   /** Lets a recovered node gain two members and a command, so that it is a minority again. */
   private void grow(String name, String command) throws IOException {
-    SurvivingHistory history =
-        new SurvivingHistory(List.of(Survivor.in(path(name), line -> {})), false);
+    SurvivingHistory history = new SurvivingHistory(List.of(Survivor.in(path(name), line -> {})));
     NodeId self = history.base().identity().node();
     long slot = history.throughSlot();
     ClusterConfiguration three =
@@ -213,13 +212,12 @@ class RecoverInPlaceTest {
     succeed(command);
     List<Path> files = allFiles();
 
-    assertThat(fail(command + " --keep-unproved")).contains("recovered already", old);
     assertThat(fail(command + " /other")).contains("recovered already", old);
     assertThat(allFiles()).isEqualTo(files);
 
-    succeed(command + " --keep-unproved /" + old);
+    succeed(command + " /" + old);
     assertThat(Survivor.in(path(group), line -> {}).state().chosenThrough()).isEqualTo(2);
-    assertThat(fail(command + " /other")).contains("--keep-unproved", old + " as a further");
+    assertThat(fail(command + " /other")).contains("recovered already", old + " as a further");
     assertThat(succeed(command + " /other /" + old)).contains("recovery-1");
     assertThat(succeed(command + " /" + old + " /other/.")).contains("is complete");
     assertThat(Survivor.in(path(group), line -> {}).state().chosenThrough()).isEqualTo(3);
@@ -320,7 +318,6 @@ class RecoverInPlaceTest {
             "recover /host --all --host 1 --to /new" + WRITE,
             "recover /lone --all --host 1 --to /host" + WRITE,
             "recover /host --in-place --group orders --host 1" + WRITE,
-            ALL + WRITE + " --keep-unproved",
             ALL + WRITE + " /lone",
             ALL + " --cluster other --accept-data-loss")) {
       assertThat(fail(other)).contains("--in-place --all --host 1 --cluster new --accept-data");
@@ -331,6 +328,21 @@ class RecoverInPlaceTest {
 
     assertThat(succeed(ALL + WRITE)).contains("is complete");
     assertThat(owner("host/groups/orders")).isEqualTo("new.orders 10001");
+    SharedLogs.requireFinished(path("host"));
+  }
+
+  @Test
+  void completesARecoveryThatAnEarlierReleaseBeganWithAnOptionOfItsOwn() throws IOException {
+    interruptAfterMain();
+    for (String name :
+        List.of(".recovery/begun", "origin.txt", "groups/orders/.recovery/new/origin.txt")) {
+      Path file = path("host/" + name);
+      Files.writeString(
+          file, Files.readString(file).replace("--cluster new", "--cluster new --keep-unproved"));
+    }
+
+    assertThat(succeed(ALL + WRITE)).contains("is complete");
+
     SharedLogs.requireFinished(path("host"));
   }
 

@@ -28,7 +28,10 @@ class SampledRecoveriesTest {
     assertThat(coverage.counts()).containsKey("recovery gives a prefix");
     if (SEEDS >= 3) { // a single run need not have every case
       assertThat(coverage.counts())
-          .containsKeys("recovery keeps everything", "recovery after a stop sign");
+          .containsKeys(
+              "recovery keeps everything",
+              "recovery keeps a chosen vote without proof",
+              "recovery after a stop sign");
     }
   }
 
