@@ -6,6 +6,7 @@ import io.github.multipaxos.NodeWarning;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class RecoveredPairTest {
     hosts.close();
   }
 
-  private long totalRecoveredFrom(int id) throws IOException {
+  private void recover(int id) throws IOException {
     hosts.crash(id);
     hosts.close();
     Operator.paxos(
@@ -40,8 +41,35 @@ class RecoveredPairTest {
         "recover /host-%1$d --all --in-place --host %1$d --accept-data-loss --cluster shop-2"
             .formatted(id));
     hosts = new VirtualHosts(root, 0);
-    hosts.start(id, "main", "cluster=shop-2", "members=" + id + "=" + hosts.address(id));
+  }
+
+  private void start(int id, String... more) throws IOException {
+    Stream<String> own = Stream.of("cluster=shop-2", "members=" + id + "=" + hosts.address(id));
+    hosts.start(id, "main", Stream.concat(own, Stream.of(more)).toArray(String[]::new));
+  }
+
+  private long totalRecoveredFrom(int id) throws IOException {
+    recover(id);
+    start(id);
     return hosts.plus(id, "main", 0);
+  }
+
+  private String failureOf(int id) {
+    hosts.until(() -> hosts.node(id, "main").status().failure().isPresent());
+    return hosts.node(id, "main").status().failure().orElseThrow();
+  }
+
+  @Test
+  void aCommandThatStopsTheSurvivorCanBeSkipped() throws IOException {
+    hosts.plus(1, "main", 5);
+    var unused = hosts.node(2, "main").propose(Total.THROW);
+    failureOf(1);
+    recover(1);
+    start(1);
+
+    start(1, failureOf(1).replaceAll("(?s).*?(skip-commands=\\S+).*", "$1"));
+
+    assertThat(hosts.plus(1, "main", 0)).isEqualTo(5);
   }
 
   @Test

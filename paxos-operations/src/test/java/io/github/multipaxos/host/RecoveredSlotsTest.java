@@ -179,6 +179,6 @@ class RecoveredSlotsTest {
     var node = startSurvivor();
 
     assertThat(draw(node, keptSession, 1, 1)).isEqualTo(keptToken);
-    assertThat(open(node)).isGreaterThan(lostSession);
+    assertThat(draw(node, keptSession, 2, 1)).isGreaterThan(lostToken);
   }
 }

@@ -69,7 +69,8 @@ final class SkipChecks {
     if (!hasObjected && (awaitsMember || isNewLeader)) {
       listenedTick = Long.MAX_VALUE;
     }
-    if (hasObjected || leader.isPresent()) {
+    // A recovered member is alone, and leads only after its replay.
+    if (hasObjected || leader.isPresent() || applier.awaitsJump()) {
       if (tick >= listenedTick) {
         applier.onListened();
       }
