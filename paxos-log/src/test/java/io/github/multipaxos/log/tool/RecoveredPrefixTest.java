@@ -105,7 +105,7 @@ class RecoveredPrefixTest {
       assertThat(history.provedThrough() == history.chosenThrough() || survivors.size() > 1)
           .as(report)
           .isTrue();
-      long next = kept.size() + 1;
+      long next = kept.size() + 1L;
       assertThat(survivors).as(report).noneMatch(it -> it.votesAfter(0).containsKey(next));
       for (long slot = 1; slot <= history.provedThrough(); slot++) {
         Decree found = kept.get((int) slot - 1);

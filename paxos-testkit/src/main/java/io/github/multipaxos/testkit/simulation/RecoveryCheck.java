@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks invariant I27 on the tier {@link Tier#FULL}: {@code paxos recover} gives a prefix of the
@@ -122,7 +121,7 @@ final class RecoveryCheck {
   private void requireVotesKept(
       List<LeftDirectory> given, SimulatedRecovery recovery, SortedMap<Long, Decree> decrees) {
     long slot = recovery.provedThrough() + 1;
-    while (decrees.containsKey(slot) && decrees.get(slot).equals(chosenOrNull(slot))) {
+    while (decrees.containsKey(slot) && isChosen(slot, decrees.get(slot))) {
       world.coverage().mark("recovery keeps a chosen vote without proof");
       slot++;
     }
@@ -134,13 +133,13 @@ final class RecoveryCheck {
     if (given.stream().allMatch(LeftDirectory::isIntact)
         && highest.isPresent()
         && highest.get().decree() instanceof Decree.CommandBatch batch
-        && batch.equals(chosenOrNull(slot))) {
+        && isChosen(slot, batch)) {
       throw failure(recovery, "drops the chosen commands of slot " + slot + ", which it was given");
     }
   }
 
-  private @Nullable Decree chosenOrNull(long slot) {
-    return world.global().chosen(slot).orElse(null);
+  private boolean isChosen(long slot, Decree decree) {
+    return world.global().chosen(slot).equals(Optional.of(decree));
   }
 
   private void requireEnough(List<LeftDirectory> given, SimulatedRecovery recovery) {
