@@ -122,7 +122,7 @@
               </compileSourceRoots>
               <testIncludes>
                 <include>**/operations/**/*.java</include>
-                <include>%regex[.*host.(RecoveredFleet|RestoredHost|TwoSurvivors)Test.java]</include>
+                <include>%regex[.*host.(Recovered(Fleet|Pair|Slots)|RestoredHost|TwoSurvivors)Test.java]</include>
                 <include>%regex[.*host.(Operator|TestHosts|Total|Virtual(Fleet|Hosts|Platform)).java]</include>
                 <include>%regex[.*fixture.(CheckedLog|ManualScheduler|SampleLog|TestRecords).java]</include>
               </testIncludes>

@@ -10,8 +10,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Hosts join a fleet that continues the data of another. After a restore, they first get a snapshot
@@ -55,11 +53,19 @@ class RecoveredFleetTest {
     fleet.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {RECOVER, RESTORE})
+  @Test
   @Tag("full")
-  void joiningHostsDivideNobody(String command) throws IOException {
-    continueBy(command);
+  void hostsJoinAfterARecovery() throws IOException {
+    continueBy(RECOVER);
+    assertJoinUndivided();
+
+    assertThat(fleet.plus(1, "main", 1)).isEqualTo(6);
+  }
+
+  @Test
+  @Tag("full")
+  void joiningHostsDivideNobody() throws IOException {
+    continueBy(RESTORE);
     assertJoinUndivided();
 
     fleet.lose(1, "");
