@@ -65,7 +65,7 @@ public record Flag(
           of(
               "--listen ADDRESS",
               "listen",
-              "The address to listen on for the other members, for example 10.0.0.1 or 10.0.0.1:7001. Default: the port in --members, on all interfaces, or on the loopback interface if the address in --members is a loopback address."),
+              "The address to listen on for the other members, for example 10.0.0.1 or 10.0.0.1:7001. Default: the address in --members; with TLS, its port on all interfaces, unless it is a loopback address."),
           of(
               "--durability MODE=fsync",
               "durability",

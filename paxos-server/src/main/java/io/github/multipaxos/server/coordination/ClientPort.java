@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import java.io.IOException;
@@ -30,6 +31,11 @@ final class ClientPort {
   private final InetSocketAddress address;
   private final int maxClients;
 
+  /**
+   * Whether the port opens where that of the members does, because only that network is trusted.
+   */
+  private final boolean isBesideMembers;
+
   /** Checks the settings, and reads their files. */
   ClientPort(ServerOptions options) throws IOException {
     this.options = options;
@@ -53,6 +59,13 @@ final class ClientPort {
     boolean isEncrypted = own.isPresent() || tlsOfNode.isPresent();
     Member self = options.self();
     String host = isEncrypted || options.trustsClients() ? "0.0.0.0" : "127.0.0.1";
+    isBesideMembers =
+        ofNode.isEmpty()
+            && !isEncrypted
+            && options.trustsClients()
+            && !isLoopback(self)
+            && !settings.has("bind")
+            && !settings.has("serve.listen");
     address =
         options.clientAddress(
             isLoopback(self) ? self.host() : host,
@@ -85,10 +98,17 @@ final class ClientPort {
     }
     return server
         .settings(options.settings())
-        .bind(address.getHostString())
+        .bind(isBesideMembers ? hostOfMembers() : address.getHostString())
         .port(port())
         .maxConnections(maxClients)
         .start();
+  }
+
+  private String hostOfMembers() {
+    return options
+        .settings()
+        .get("listen", it -> Values.address(it).getHostString())
+        .orElse(options.self().host());
   }
 
   /** Decides by the text, because the names of members may resolve only later. */

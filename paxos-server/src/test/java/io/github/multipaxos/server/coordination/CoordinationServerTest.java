@@ -28,6 +28,7 @@ import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -433,6 +434,16 @@ class CoordinationServerTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read(Map.of(variable, value), words("")).password())
         .withMessageContaining(variable);
+  }
+
+  @Test
+  void servesPlainTextOnlyInTheNetworkOfItsMembers() throws IOException {
+    String line =
+        "--id=1 --segment-size=1MiB --trusted-network --port=0 --listen=127.0.0.2 --members=1=a:%s --data=%s";
+    int port = start(Map.of(), line.formatted(Loopback.freePort(), directory).split(" ", 0)).port();
+
+    new Socket("127.0.0.2", port).close();
+    assertThatThrownBy(() -> new Socket("127.0.0.3", port).close()).isInstanceOf(IOException.class);
   }
 
   @Test

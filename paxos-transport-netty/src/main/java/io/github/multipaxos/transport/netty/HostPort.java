@@ -99,7 +99,7 @@ final class HostPort implements SharedPort {
   }
 
   private void listen(Member self) throws IOException {
-    InetSocketAddress address = ServerSockets.addressOf(self, options);
+    List<InetSocketAddress> addresses = ListenAddress.of(self, options);
     if (options.tls().isPresent()) {
       Optional<String> own = Optional.of(self.host());
       tls =
@@ -108,7 +108,7 @@ final class HostPort implements SharedPort {
       tls.endIdleThreads();
     }
     server =
-        ServerSockets.bind(listeningLoop(), address, BACKLOG, self.id(), log, reception::accept);
+        ServerSockets.bind(listeningLoop(), addresses, BACKLOG, self.id(), log, reception::accept);
   }
 
   @Override

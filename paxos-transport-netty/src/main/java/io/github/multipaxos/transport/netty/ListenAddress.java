@@ -1,34 +1,159 @@
 package io.github.multipaxos.transport.netty;
 
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Member;
 import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
-import java.util.Optional;
+import java.time.Duration;
+import java.util.List;
 
 /**
- * Chooses the address that a node listens on. Peers connect to the address in the member list. The
- * node cannot simply bind to its address in the member list: that address may be translated (NAT),
- * and Debian resolves a machine's own name to a loopback address.
+ * Chooses the addresses that a node listens on, which {@link NettyOptions.Builder#listen}
+ * describes. A port without TLS asks for no proof, so it opens only where a setting places it.
  */
 final class ListenAddress {
 
+  /** The name of a new pod is unknown at first, or still has the address of the old pod. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private static final long RETRY_MILLIS = 200;
+
   private ListenAddress() {}
 
-  /**
-   * Returns the address to bind to: {@code configured} if present, with port 0 replaced by the port
-   * of {@code self}. Without {@code configured}, the default is the port of {@code self} on all
-   * interfaces. If {@code self} has a loopback address, the default is that address only.
-   */
-  static InetSocketAddress of(Member self, Optional<InetSocketAddress> configured) {
-    if (configured.isPresent()) {
-      InetSocketAddress address = configured.get();
-      return address.getPort() == 0 ? withPort(address, self.port()) : address;
+  /** Returns the addresses to bind to, at least one, if the options allow them. */
+  static List<InetSocketAddress> of(Member self, NettyOptions options) throws IOException {
+    return of(self, options, InetAddress::getAllByName, PATIENCE);
+  }
+
+  static List<InetSocketAddress> of(
+      Member self, NettyOptions options, Resolver.Lookup names, Duration patience)
+      throws IOException {
+    if (options.listen().isPresent()) {
+      InetSocketAddress address = options.listen().get();
+      address = address.getPort() == 0 ? withPort(address, self.port()) : address;
+      if (address.isUnresolved()) {
+        throw new IOException(
+            "cannot listen on %s as node %s: unknown host; check the listen address"
+                .formatted(address.getHostString(), self.id()));
+      } else if (!address.getAddress().isLoopbackAddress()) {
+        requireProtection(address, self, options);
+      }
+      return List.of(address);
+    } else if (isLoopback(self.host())) {
+      return List.of(new InetSocketAddress(self.host(), self.port()));
+    } else if (options.tls().isPresent()) {
+      return List.of(new InetSocketAddress(self.port()));
     }
-    return isLoopback(self.host())
-        ? new InetSocketAddress(self.host(), self.port())
-        : new InetSocketAddress(self.port());
+    requireProtection(self.address(), self, options);
+    return awaitOwn(
+            self,
+            names,
+            NetUtil.createByteArrayFromIpAddressString(self.host()) == null
+                ? patience
+                : Duration.ZERO)
+        .stream()
+        .map(it -> new InetSocketAddress(it, self.port()))
+        .toList();
+  }
+
+  private static void requireProtection(Object address, Member self, NettyOptions options)
+      throws IOException {
+    if (options.tls().isEmpty() && !options.trustedNetwork()) {
+      throw new IOException(
+          "refuses to listen on "
+              + address
+              + " as node "
+              + self.id()
+              + ": other machines can reach this address, and connections are neither encrypted nor"
+              + " authenticated; set tls.cert-file, tls.key-file and tls.ca-cert-file, or"
+              + " trusted-network if only trusted machines can reach this one. In code, add"
+              + " withTls(Tls.fromPem(...)) to the NettyOptions, or onTrustedNetwork()");
+    }
+  }
+
+  /** Returns those addresses of the member's host that belong to this machine. */
+  private static List<InetAddress> awaitOwn(Member self, Resolver.Lookup names, Duration patience)
+      throws IOException {
+    long start = System.nanoTime();
+    for (boolean isFirst = true; ; isFirst = false) {
+      List<InetAddress> all = lookUp(self.host(), names);
+      List<InetAddress> own = all.stream().filter(ListenAddress::isLocal).distinct().toList();
+      if (own.stream().anyMatch(it -> !it.isLoopbackAddress())) {
+        return own;
+      } else if (!own.isEmpty()) {
+        if (all.stream().allMatch(InetAddress::isLoopbackAddress) && !isOwnName(self.host(), own)) {
+          return own; // all members are on this machine
+        }
+        throw new IOException(
+            refusal(
+                self,
+                "on this machine, that name means %s, which no other machine can reach"
+                    .formatted(own.get(0).getHostAddress())));
+      }
+      String reason =
+          all.isEmpty()
+              ? "unknown host"
+              : all.get(0).getHostAddress() + " is not an address of this machine";
+      if (System.nanoTime() - start >= patience.toNanos()) {
+        throw new IOException(refusal(self, reason));
+      } else if (isFirst) {
+        AsyncLogger.of(NettyTransport.class)
+            .warn("tries for {} s, but so far {}", patience.toSeconds(), refusal(self, reason));
+      }
+      try {
+        Thread.sleep(RETRY_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException(refusal(self, reason));
+      }
+    }
+  }
+
+  private static String refusal(Member self, String reason) {
+    return ("cannot listen on %s as node %s: %s. Correct this member's address, or set listen to"
+            + " the address of this machine in the members' network. In a container whose port is"
+            + " published only to that network, set listen=0.0.0.0")
+        .formatted(self.address(), self.id(), reason);
+  }
+
+  private static List<InetAddress> lookUp(String host, Resolver.Lookup names) {
+    try {
+      return List.of(names.addressesOf(host));
+    } catch (UnknownHostException e) {
+      return List.of();
+    }
+  }
+
+  private static boolean isLocal(InetAddress address) {
+    try (Socket probe = new Socket()) {
+      probe.bind(new InetSocketAddress(address, 0));
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns whether a name is that of this machine. Many systems resolve it to a loopback address,
+   * and Debian keeps 127.0.1.1 for it, while the peers resolve it to another.
+   */
+  private static boolean isOwnName(String host, List<InetAddress> addresses) {
+    try {
+      return addresses.stream().anyMatch(it -> it.getHostAddress().equals("127.0.1.1"))
+          || firstLabel(host)
+              .equalsIgnoreCase(firstLabel(InetAddress.getLocalHost().getHostName()));
+    } catch (UnknownHostException e) {
+      return false; // the name of this machine has no address, and this name has one
+    }
+  }
+
+  private static String firstLabel(String host) {
+    return host.split("\\.", 2)[0];
   }
 
   private static InetSocketAddress withPort(InetSocketAddress address, int port) {

@@ -308,11 +308,16 @@ public record NettyOptions(
     }
 
     /**
-     * Sets the address to listen on for connections from the other members. By default the node
-     * listens on all interfaces, or on just the loopback interface if its own address in the member
-     * list is {@code localhost} or a loopback address. Choose the address of a private network if
-     * the machine is also on a public one. If the port is 0, the node uses its port from the member
-     * list, not an ephemeral port.
+     * Sets the address to listen on for connections from the other members. If the port is 0, the
+     * node uses its port from the member list, not an ephemeral port.
+     *
+     * <p>Without TLS, the default is the node's own address in the member list. For a host name,
+     * that is each of its addresses that this machine has, and the start waits up to 30 s for the
+     * name to have one. The start fails if there is none, as behind NAT, or if this machine
+     * resolves its own name only to a loopback address, as Debian does.
+     *
+     * <p>With TLS, the default is all interfaces, unless the node's own address is {@code
+     * localhost} or a loopback address.
      */
     public Builder listen(InetSocketAddress listen) {
       this.listen = Optional.of(listen);

@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
@@ -156,7 +157,7 @@ final class Network {
       seat.open(this);
       return;
     }
-    InetSocketAddress address = ServerSockets.addressOf(self, options);
+    List<InetSocketAddress> addresses = ListenAddress.of(self, options);
     if (options.tls().isPresent()) {
       Tls settings = options.tls().get();
       BiPredicate<X509Certificate, NodeId> names = isNamedBy(settings, cluster);
@@ -166,7 +167,7 @@ final class Network {
               settings,
               certificate -> names.test(certificate, self.id())));
     }
-    server = ServerSockets.bind(loops, address, BACKLOG, self.id(), log, this::accept);
+    server = ServerSockets.bind(loops, addresses, BACKLOG, self.id(), log, this::accept);
   }
 
   private void encrypt(@Nullable TlsSockets sockets) {

@@ -1,7 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -10,6 +9,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -20,35 +20,30 @@ final class ServerSockets {
 
   private ServerSockets() {}
 
-  /** Returns the address to listen on, if it is known and the options allow it. */
-  static InetSocketAddress addressOf(Member self, NettyOptions options) throws IOException {
-    InetSocketAddress address = ListenAddress.of(self, options.listen());
-    if (address.isUnresolved()) {
-      throw new IOException(
-          "cannot listen on "
-              + address.getHostString()
-              + " as node "
-              + self.id()
-              + ": unknown host; check the listen address");
+  /** Returns the first of the bound sockets, with which the others close. */
+  static Channel bind(
+      EventLoops loops,
+      List<InetSocketAddress> addresses,
+      int backlog,
+      NodeId self,
+      RateLimitedLog log,
+      Consumer<ChannelPipeline> accepted)
+      throws IOException {
+    Channel first = bind(loops, addresses.get(0), backlog, self, log, accepted);
+    try {
+      for (InetSocketAddress address : addresses.subList(1, addresses.size())) {
+        Channel further = bind(loops, address, backlog, self, log, accepted);
+        first.closeFuture().addListener(closed -> further.close());
+      }
+    } catch (IOException e) {
+      first.close().awaitUninterruptibly();
+      throw e;
     }
-    if (options.tls().isEmpty()
-        && !options.trustedNetwork()
-        && !address.getAddress().isLoopbackAddress()) {
-      throw new IOException(
-          "refuses to listen on "
-              + address
-              + " as node "
-              + self.id()
-              + ": other machines can reach this address, and connections are neither encrypted nor"
-              + " authenticated; set tls.cert-file, tls.key-file and tls.ca-cert-file, or"
-              + " trusted-network if only trusted machines can reach this one. In code, add"
-              + " withTls(Tls.fromPem(...)) to the NettyOptions, or onTrustedNetwork()");
-    }
-    return address;
+    return first;
   }
 
   /** Returns a bound socket. {@code accepted} adds the handlers of each connection. */
-  static Channel bind(
+  private static Channel bind(
       EventLoops loops,
       InetSocketAddress address,
       int backlog,

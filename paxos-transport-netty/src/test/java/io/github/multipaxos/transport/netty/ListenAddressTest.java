@@ -1,47 +1,126 @@
 package io.github.multipaxos.transport.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Optional;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ListenAddressTest {
 
-  private static InetSocketAddress addressOf(String host) {
-    return ListenAddress.of(new Member(NodeId.of(1), host, 7001), Optional.empty());
+  private static final NettyOptions TRUSTED = NettyOptions.defaults().onTrustedNetwork();
+
+  private static Member member(String host) {
+    return new Member(NodeId.of(1), host, 7001);
   }
 
-  /** Whatever a name means on this machine: on Debian the machine's own is 127.0.1.1. */
+  private static InetAddress[] parse(String addresses) throws UnknownHostException {
+    if (addresses.isEmpty()) {
+      throw new UnknownHostException();
+    }
+    String[] each = addresses.split(" ", -1);
+    InetAddress[] parsed = new InetAddress[each.length];
+    for (int i = 0; i < each.length; i++) {
+      parsed[i] = InetAddress.getByName(each[i]);
+    }
+    return parsed;
+  }
+
+  private static List<InetSocketAddress> ofName(String host, String addresses) throws IOException {
+    return ListenAddress.of(member(host), TRUSTED, name -> parse(addresses), Duration.ZERO);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"host-a", "unknown.invalid", "10.0.0.1", "fd00::1"})
-  void isOnAllInterfacesForAMemberThatOthersReach(String host) {
-    InetSocketAddress address = addressOf(host);
+  void isOnAllInterfacesWithTls(String host) throws IOException {
+    Path file = Path.of("unread");
+    NettyOptions options = NettyOptions.defaults().withTls(Tls.fromPem(file, file, file));
 
-    assertThat(address.getAddress().isAnyLocalAddress()).isTrue();
-    assertThat(address.getPort()).isEqualTo(7001);
+    assertThat(ListenAddress.of(member(host), options))
+        .containsExactly(new InetSocketAddress(7001));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "127.0.1.1", "::1", "localhost"})
-  void isOnTheLoopbackInterfaceIfPeersAreToldToConnectThere(String host) {
-    InetSocketAddress address = addressOf(host);
-
-    assertThat(address.getAddress().isLoopbackAddress()).isTrue();
-    assertThat(address.getPort()).isEqualTo(7001);
+  void isOnTheLoopbackInterfaceIfPeersAreToldToConnectThere(String host) throws IOException {
+    assertThat(ListenAddress.of(member(host), NettyOptions.defaults()))
+        .containsExactly(new InetSocketAddress(host, 7001));
   }
 
   @Test
-  void isWhatTheOptionsSay() {
-    Member self = new Member(NodeId.of(1), "host-a", 7001);
+  void isEachAddressOfTheMembersNameInPlainText() throws IOException {
+    assertThat(ofName("host-a", "127.0.0.2 127.0.0.3 127.0.0.2"))
+        .containsExactly(
+            new InetSocketAddress("127.0.0.2", 7001), new InetSocketAddress("127.0.0.3", 7001));
+  }
 
-    assertThat(ListenAddress.of(self, Optional.of(new InetSocketAddress("10.0.0.1", 0))))
-        .isEqualTo(new InetSocketAddress("10.0.0.1", 7001));
-    assertThat(ListenAddress.of(self, Optional.of(new InetSocketAddress("10.0.0.1", 9001))))
-        .isEqualTo(new InetSocketAddress("10.0.0.1", 9001));
+  @ParameterizedTest
+  @CsvSource({
+    "203.0.113.7, 203.0.113.7, 203.0.113.7 is not an address of this machine",
+    "host-a, 203.0.113.7, 203.0.113.7 is not an address of this machine",
+    "host-a, '', unknown host",
+    "host-a, 127.0.1.1, that name means 127.0.1.1",
+    "host-a, 203.0.113.7 127.0.0.1, that name means 127.0.0.1"
+  })
+  void refusesAnAddressAtWhichNoPeerWouldReachThisMachine(
+      String host, String addresses, String reason) {
+    assertThatIOException()
+        .isThrownBy(() -> ofName(host, addresses))
+        .withMessageContainingAll(host + ":7001", reason, "set listen");
+  }
+
+  @Test
+  void waitsForTheNameOfANewPod() throws IOException {
+    Queue<String> answers = new ArrayDeque<>(List.of("", "203.0.113.7", "127.0.0.2"));
+
+    assertThat(
+            ListenAddress.of(
+                member("pod"), TRUSTED, name -> parse(answers.remove()), Duration.ofDays(1)))
+        .containsExactly(new InetSocketAddress("127.0.0.2", 7001));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10.0.0.1, 0, 7001", "10.0.0.1, 9001, 9001", "0.0.0.0, 0, 7001"})
+  void isWhatTheOptionsSay(String host, int given, int port) throws IOException {
+    NettyOptions options =
+        NettyOptions.builder().listen(new InetSocketAddress(host, given)).build();
+
+    assertThat(ListenAddress.of(member("host-a"), options.onTrustedNetwork()))
+        .containsExactly(new InetSocketAddress(host, port));
+  }
+
+  @Test
+  void opensAndClosesAllItsAddresses() throws Exception {
+    int port = Loopback.freePort();
+    var second = new InetSocketAddress("127.0.0.2", port);
+    var both = List.of(new InetSocketAddress("127.0.0.1", port), second);
+    EventLoops loops = EventLoops.open("listening", Duration.ZERO, error -> {});
+    try {
+      Channel first = ServerSockets.bind(loops, both, 1, NodeId.of(1), Network.newLog(), it -> {});
+      new Socket(second.getAddress(), port).close();
+
+      first.close().sync();
+      first.eventLoop().schedule(() -> {}, 1, TimeUnit.MILLISECONDS).sync();
+
+      assertThatIOException().isThrownBy(() -> new Socket(second.getAddress(), port).close());
+    } finally {
+      loops.close();
+    }
   }
 }
