@@ -2,8 +2,14 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.text.Secret;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -17,11 +23,17 @@ final class AccessControl {
       Pattern.compile(
           "(?i)(localhost\\.?|127(\\.[0-9]{1,3}){3}|\\[(:|0(:0){6}):1\\])(:[0-9]{1,5})?");
 
+  /** The type of a subject alternative name that is a URI. */
+  private static final int URI = 6;
+
   private final Optional<Secret> password;
+
+  private final Supplier<String> cluster;
 
   private volatile Optional<Secret> readPassword = Optional.empty();
 
-  AccessControl(Optional<String> password) {
+  AccessControl(Optional<String> password, Supplier<String> cluster) {
+    this.cluster = cluster;
     this.password = password.map(Secret::of);
   }
 
@@ -49,21 +61,19 @@ final class AccessControl {
   }
 
   /**
-   * Returns whether a request is allowed all that the port offers. A client with a certificate
-   * needs no password. Without a password only the loopback interface is reachable, but a website
+   * Returns whether a request is allowed all that the port offers. A password that is set is always
+   * required. Without a password or TLS only the loopback interface is reachable, but a website
    * could point its own name to it and have a browser read the answers. The name in the request
    * gives that away.
    */
   boolean isAllowed(Exchange exchange) {
-    if (exchange.session().isPresent()) {
-      if (hasCertificate(exchange.session().get())) {
-        return true;
-      }
-    } else if (password.isEmpty()) {
-      String host = exchange.header("Host");
-      return host == null || LOCAL_HOST.matcher(host).matches();
+    if (password.isPresent()) {
+      return hasSent(password, exchange);
+    } else if (exchange.session().isPresent()) {
+      return isOfCluster(exchange.session().get());
     }
-    return hasSent(password, exchange);
+    String host = exchange.header("Host");
+    return host == null || LOCAL_HOST.matcher(host).matches();
   }
 
   private static boolean hasSent(Optional<Secret> password, Exchange exchange) {
@@ -82,19 +92,36 @@ final class AccessControl {
     if (hasSent(readPassword, exchange)) {
       return "the read password only shows the status and the rows; ask an operator to do this";
     }
-    if (exchange.session().isPresent()) {
-      return (password.isPresent() ? "the password or " : "") + "a client certificate is required";
+    if (password.isPresent()) {
+      return "the password is required";
     }
-    return password.isPresent()
-        ? "the password is required"
+    return exchange.session().isPresent()
+        ? "a client certificate is required that names this cluster, as URI:%soperator does"
+            .formatted(uriOfCluster())
         : "without a password, this page is served only under the name localhost";
   }
 
-  /** Returns whether the client has shown a certificate. The connection has verified it. */
-  private static boolean hasCertificate(SSLSession session) {
+  private String uriOfCluster() {
+    return "paxos://" + cluster.get() + "/";
+  }
+
+  /**
+   * Returns whether the client's certificate, which the connection has verified, names this
+   * cluster. The authority may also serve others. The port's own certificate counts too, because
+   * that of a member may name only its host.
+   */
+  private boolean isOfCluster(SSLSession session) {
     try {
-      return session.getPeerCertificates().length > 0;
-    } catch (SSLPeerUnverifiedException e) {
+      X509Certificate shown = (X509Certificate) session.getPeerCertificates()[0];
+      Certificate[] own = session.getLocalCertificates();
+      Collection<List<?>> names = shown.getSubjectAlternativeNames();
+      String prefix = uriOfCluster();
+      return (own != null && shown.equals(own[0]))
+          || (names != null
+              && names.stream()
+                  .anyMatch(
+                      it -> it.get(0).equals(URI) && it.get(1).toString().startsWith(prefix)));
+    } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
       return false;
     }
   }

@@ -67,7 +67,7 @@ final class OpenApiDocument {
             "description",
             "The commands and queries of this service. Any member takes them. The version is a hash"
                 + " of their types. Numbers are exact, so read them without rounding."
-                + " A call needs the password or a client certificate, if the port has either.");
+                + " A call needs the port's password. With TLS and no password, it needs a certificate of the cluster.");
   }
 
   private static Fields operation(RequestType type, Schemas schemas) {

@@ -66,8 +66,8 @@ public record OperationsOptions(
   }
 
   /**
-   * Creates settings for an address at which clients need a certificate of the same authorities as
-   * the members. Probes need none.
+   * Creates settings for an address at which clients need a certificate that names the cluster, as
+   * {@link OperationsServer} describes. Probes need none.
    *
    * @param tls returns the present context, for instance from the {@code RotatingContext} of {@code
    *     paxos-transport-netty}
@@ -76,7 +76,10 @@ public record OperationsOptions(
     this(listen, Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.of(tls));
   }
 
-  /** Returns a copy that encrypts connections, and accepts a certificate or the password. */
+  /**
+   * Returns a copy that encrypts connections, and without a password asks for a certificate of the
+   * cluster.
+   */
   public OperationsOptions withTls(Supplier<SSLContext> context) {
     return new OperationsOptions(
         listen, password, data, metrics, allowsChanges, Optional.of(context));

@@ -40,6 +40,11 @@ import java.util.function.Supplier;
  * although it serves no request, because a witness that was never ready would block rolling
  * restarts and raise alerts. With TLS, neither the server nor the {@code paxos} command checks the
  * host name in a certificate, because a node's certificate may identify the node only by its id.
+ *
+ * <p>A password that is set is required, whatever certificate a client has. With TLS and no
+ * password, a client needs a certificate from a trusted authority with a subject alternative name
+ * {@code URI:paxos://CLUSTER/NAME}, or the very certificate of this server. {@code NAME} is the id
+ * of a member, or any word for an operator. {@code CLUSTER} is the name that the status shows.
  */
 public final class OperationsServer implements AutoCloseable {
 
@@ -87,6 +92,7 @@ public final class OperationsServer implements AutoCloseable {
       throws IOException {
     return start(
         options,
+        node.status().identity().cluster()::name,
         tables -> new NodeRoutes(node, options.data(), tables),
         timer -> new PrometheusMetrics(node, options.data(), timer));
   }
@@ -111,6 +117,7 @@ public final class OperationsServer implements AutoCloseable {
         () ->
             start(
                 options.withMetrics(starting::metrics),
+                starting.start()::cluster,
                 tables -> starting,
                 timer -> {
                   throw new IllegalStateException("the options have metrics");
@@ -126,6 +133,7 @@ public final class OperationsServer implements AutoCloseable {
   static OperationsServer forHost(HostView host, OperationsOptions options) throws IOException {
     return start(
         options,
+        host::cluster,
         tables -> new HostRoutes(host, options.data(), tables),
         timer ->
             new PrometheusMetrics(
@@ -134,6 +142,7 @@ public final class OperationsServer implements AutoCloseable {
 
   private static OperationsServer start(
       OperationsOptions options,
+      Supplier<String> cluster,
       Function<StatusTables, Routes> routesOf,
       Function<Consumer<Runnable>, PrometheusMetrics> own)
       throws IOException {
@@ -142,7 +151,7 @@ public final class OperationsServer implements AutoCloseable {
     if (earlier.isPresent() && earlier.get().rows.isOn()) {
       rows.switchOn();
     }
-    AccessControl access = new AccessControl(options.password());
+    AccessControl access = new AccessControl(options.password(), cluster);
     earlier.ifPresent(it -> access.setReadPassword(it.access.readPassword()));
     SwitchablePort port = earlier.isPresent() ? earlier.get().port : new SwitchablePort(options);
     CallRoutes calls = new CallRoutes(access, port.calls());
@@ -226,10 +235,10 @@ public final class OperationsServer implements AutoCloseable {
    * {@code POST /requests/NAME} or {@code paxos call}. The setting {@code status.calls} does the
    * same for a server that settings have started.
    *
-   * <p>A call needs the password or a client certificate, and no browser can make one. Without a
-   * password or TLS, every program of this machine can. Calls go through the client of the replica,
-   * in its session. They meet the validator, but not your controllers, nor the authorizer of the
-   * port for clients: whoever may call can send every request.
+   * <p>A call needs the password, or without one a certificate of the cluster, and no browser can
+   * make one. Without a password or TLS, every program of this machine can. Calls go through the
+   * client of the replica, in its session. They meet the validator, but not your controllers, nor
+   * the authorizer of the port for clients: whoever may call can send every request.
    *
    * <p>The logger {@code io.github.multipaxos.operations.calls} notes each type of request with
    * each status at most every ten seconds, and never a key, a request or a result.

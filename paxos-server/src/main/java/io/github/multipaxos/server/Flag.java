@@ -117,7 +117,7 @@ public record Flag(
           of(
               "--status-tls",
               "status.tls",
-              "Encrypt the status page with the certificate of this node. Clients then show a certificate of one of the authorities, or the password."),
+              "Encrypt the status page with the certificate of this node. Without a password, clients then need a certificate with a URI such as paxos://CLUSTER/operator."),
           of(
               "--status-changes",
               "status.changes",

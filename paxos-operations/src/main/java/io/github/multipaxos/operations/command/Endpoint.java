@@ -292,7 +292,10 @@ final class Endpoint {
     if (status == 401 || status == 403) {
       throw new Failure(
           NOT_ALLOWED,
-          text.strip() + (status == 401 ? "; set " + PASSWORD + " or --password-file" : ""));
+          text.strip()
+              + (status == 401 && text.contains("password")
+                  ? "; set " + PASSWORD + " or --password-file"
+                  : ""));
     }
   }
 

@@ -29,6 +29,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Serves the status page with the certificate of the node. */
 class EncryptedEndpointTest {
@@ -74,10 +77,14 @@ class EncryptedEndpointTest {
   }
 
   private PemFiles issue(String name, X509Bundle issuer) throws Exception {
+    return issue(name, issuer, "paxos://memory/" + (name.equals("node") ? "1" : name));
+  }
+
+  private PemFiles issue(String name, X509Bundle issuer, String uri) throws Exception {
     X509Bundle issued =
         new CertificateBuilder()
             .subject("CN=" + name)
-            .addSanUriName("paxos://memory/1")
+            .addSanUriName(uri)
             .addSanDnsName("localhost")
             .buildIssuedBy(issuer);
     return new PemFiles(
@@ -105,6 +112,47 @@ class EncryptedEndpointTest {
     assertThat(ask(operator, "status")).as(terminal.err()).isZero();
     assertThat(terminal.out()).startsWith("node 1 of cluster memory is ready");
     assertThat(ask(operator, "snapshot")).as(terminal.err()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"https://wiki.example/", "paxos://memory-2/1", "paxos://other/memory/1"})
+  void refusesAnotherCertificateOfItsAuthority(String uri) throws Exception {
+    PemFiles other = issue("other", authority, uri);
+
+    assertThat(ask(other, "status")).isEqualTo(77);
+    assertThat(ask(other, "snapshot")).isEqualTo(77);
+    assertThat(terminal.err())
+        .contains("URI:paxos://memory/operator")
+        .doesNotContain("PAXOS_STATUS_PASSWORD");
+  }
+
+  @Test
+  void servesItsOwnCertificateThatNamesOnlyAHost() throws Exception {
+    PemFiles own = issue("own", authority, "https://localhost/");
+    node.close();
+    node =
+        OperationsServer.start(
+            cluster.node(1), OperationsOptions.onPort(0).withTls(new RotatingContext(own)));
+
+    assertThat(ask(own, "status")).as(terminal.err()).isZero();
+  }
+
+  @Test
+  void requiresItsPasswordBesideAnyCertificate() throws Exception {
+    PemFiles own = issue("node", authority);
+    String password = "a long password";
+    var options =
+        new OperationsOptions(new InetSocketAddress("127.0.0.1", 0), Optional.of(password));
+    node.close();
+    node = OperationsServer.start(cluster.node(1), options.withTls(new RotatingContext(own)));
+
+    assertThat(ask(own, "status")).isEqualTo(77);
+    assertThat(terminal.err()).startsWith("the password is required; set PAXOS_STATUS_PASSWORD");
+    Path file = Files.writeString(directory.resolve("password"), password);
+    assertThat(
+            terminal.ask(
+                node, "status", "--password-file", file, "--tls-ca-cert-file", own.authorities()))
+        .isZero();
   }
 
   @Test
@@ -140,6 +188,7 @@ class EncryptedEndpointTest {
     try (OutputStream out = Files.newOutputStream(store)) {
       new CertificateBuilder()
           .subject("CN=operator")
+          .addSanUriName("paxos://memory/operator")
           .addExtendedKeyUsageClientAuth()
           .buildIssuedBy(authority)
           .toKeyStore(password)
