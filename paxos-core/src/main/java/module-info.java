@@ -109,7 +109,9 @@ module io.github.multipaxos.core {
       io.github.multipaxos.replica,
       io.github.multipaxos.spring;
   exports io.github.multipaxos.text.unused to
+      io.github.multipaxos.client,
       io.github.multipaxos.host,
+      io.github.multipaxos.operations,
       io.github.multipaxos.replica,
       io.github.multipaxos.spring;
   exports io.github.multipaxos.timing to

@@ -25,6 +25,7 @@ import io.github.multipaxos.node.host.RunningNode;
 import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.node.host.ThreadedNode;
 import io.github.multipaxos.node.observe.EventLogger;
+import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.spi.DurableLog;
@@ -32,6 +33,7 @@ import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import io.github.multipaxos.text.development.DevelopmentSettings;
+import io.github.multipaxos.text.unused.StatusPort;
 import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.QueryPool;
@@ -48,6 +50,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -105,6 +108,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   private final Duration timeout;
   private final List<String> startWarnings;
   private final Supplier<List<NodeWarning>> ownWarnings;
+  private final AtomicReference<Runnable> closeStatus;
   private final boolean isUrgent;
 
   private PaxosNode(
@@ -112,7 +116,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       Duration timeout,
       List<String> startWarnings,
       Supplier<List<NodeWarning>> ownWarnings,
+      AtomicReference<Runnable> closeStatus,
       boolean isUrgent) {
+    this.closeStatus = closeStatus;
     this.ownWarnings = ownWarnings;
     this.isUrgent = isUrgent;
     this.startWarnings = startWarnings;
@@ -222,7 +228,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * @since 0.1.0
    */
   public PaxosNode<C, R> urgent() {
-    return new PaxosNode<>(node, timeout, startWarnings, ownWarnings, true);
+    return new PaxosNode<>(node, timeout, startWarnings, ownWarnings, closeStatus, true);
   }
 
   /**
@@ -436,7 +442,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * @throws IllegalStateException if called on one of the node's own threads
    */
   public Optional<String> awaitStop() throws InterruptedException {
-    return node.awaitStop();
+    Optional<String> failure = node.awaitStop();
+    closeStatus.get().run(); // That port would keep the process alive.
+    return failure;
   }
 
   /**
@@ -452,6 +460,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   @Override
   public void close() {
     node.close();
+    closeStatus.get().run();
   }
 
   /**
@@ -468,8 +477,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * <p>Create new objects for the state machine, the log and the transport each time you start a
    * node, even after a failed start.
    *
-   * <p>A node opens neither a status page nor a client port. For a status page, pass the options
-   * from {@code OperationsSettings.from(settings)} to {@code OperationsServer.start}.
+   * <p>The start fails if the settings have a key of the log or of the transport, such as {@code
+   * tls.cert-file}, that {@linkplain Settings#unread nothing has read}.
+   *
+   * <p>With {@code status.listen}, the node serves its status until {@link #close} or {@link
+   * #awaitStop} returns, which needs paxos-operations. It leaves that to you if you have called
+   * {@code OperationsSettings.from(settings)} before. A server that you start later on the same
+   * address takes over the port. A node opens no client port.
    *
    * @param <C> the command type
    * @param <R> the result type
@@ -494,6 +508,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private TableLimits tables = TableLimits.DEFAULT;
     private @Nullable Duration eraseAfter;
     private @Nullable Settings given;
+    private @Nullable Settings ofHost;
     private @Nullable NodeId self;
     private @Nullable Members members;
     private @Nullable DurableLog log;
@@ -516,6 +531,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
             protected void limitTables(
                 Object builder, Object settings, Map<Integer, Object> pools) {
               ((Builder<?, ?>) builder).limitTables((Settings) settings, pools);
+              ((Builder<?, ?>) builder).ofHost = (Settings) settings;
             }
 
             @Override
@@ -721,7 +737,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @throws IllegalArgumentException if a value is invalid
      */
     public Builder<C, R> settings(Settings settings) {
-      given = given != null && given.has("fleet") ? given : settings;
+      given = given == null ? settings : settings.or(given);
       if (settings.has(DevelopmentSettings.KEY)) {
         isDevelopment = DevelopmentSettings.isOn(settings);
       }
@@ -889,9 +905,18 @@ public final class PaxosNode<C, R> implements AutoCloseable {
             key -> key.startsWith("fleet."),
             "needs a host; give the settings to PaxosHost.builder(), and start this node as its"
                 + " main()");
-        UnusedSettings.ofLoneNode(given, config.leaseDuration(), EventLogger::warn);
+        given.warnOfNearMisses(EventLogger::warn); // may explain a missing one
       }
       var checked = options(); // so that a missing one is reported before any warning
+      Settings all = given == null ? Settings.of(Map.of()) : given;
+      if (!(checked.transport() instanceof NoPeers)) {
+        UnusedSettings.ofTransport(all);
+      }
+      if (tenancy == null) {
+        boolean hasNoClients = !(machine instanceof OwningSessions || checked.isWitness());
+        UnusedSettings.ofLoneNode(all, config.leaseDuration(), hasNoClients, EventLogger::warn);
+      }
+      boolean opensStatus = tenancy == null && StatusPort.isLeftToMember(all);
       progress.begin(checked.cluster().name(), checked.self().value());
       List<String> warnings = new ArrayList<>(missedCalls());
       if (isDevelopment) {
@@ -905,7 +930,17 @@ public final class PaxosNode<C, R> implements AutoCloseable {
               config.operationTimeout(),
               warnings,
               ownWarnings,
+              new AtomicReference<>(() -> {}),
               false);
+      UnusedSettings.note(started, ofHost == null ? all : all.or(ofHost));
+      if (opensStatus) {
+        try {
+          started.closeStatus.set(StatusPort.ofNode(started, all));
+        } catch (IOException | RuntimeException e) {
+          started.close();
+          throw e;
+        }
+      }
       started.node.logWarnings(started::laterWarnings);
       progress.end();
       return started;

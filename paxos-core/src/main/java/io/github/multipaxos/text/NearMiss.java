@@ -74,6 +74,7 @@ final class NearMiss {
    * names no setting.
    *
    * @param prefix matches the names of settings, and its group is the rest
+   * @throws IllegalArgumentException if the line has a password or a setting of TLS
    */
   static Optional<NearMiss> ofLine(String line, Pattern prefix, SettingKeys keys) {
     Matcher start = AFTER_LEAD_IN.matcher(line);
@@ -94,7 +95,13 @@ final class NearMiss {
                         exact.isPresent()
                             ? name
                             : name.substring(0, own.start(1)) + Settings.variable(key)))
-        .map(it -> new NearMiss(it, Optional.empty()));
+        .map(
+            it -> {
+              if (exact.filter(key -> key.matches(".*(password|tls).*")).isPresent()) {
+                throw new IllegalArgumentException(it); // A port would lose its protection.
+              }
+              return new NearMiss(it, Optional.empty());
+            });
   }
 
   /** Returns the longest key that some of the words spell, or else one that is spelt alike. */

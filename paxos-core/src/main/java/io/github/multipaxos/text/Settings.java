@@ -20,6 +20,7 @@ import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,7 +31,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a node as text, from a map, properties or the environment. Immutable.
+ * The settings of a node as text, from a map, properties or the environment. Immutable, except that
+ * they note which of them {@linkplain #unread have been read}.
  *
  * <pre>{@code
  * Settings settings = Settings.of(System.getenv(), "paxos");
@@ -58,17 +60,26 @@ public final class Settings {
   private final SettingKeys keys;
   private final UnaryOperator<String> names;
 
-  /** A password file may be a pipe, which can be read only once. */
-  private final Map<String, Optional<Secret>> secrets = new ConcurrentHashMap<>();
-
   /**
    * A value, and its key as the user has spelt it.
    *
    * @param rank higher for a fallback; only a group's name shows which keys give one setting
+   * @param isRead is shared by the copies of the settings
+   * @param secrets what the file of a password has; it may be a pipe, which can be read only once
    */
-  private record Given(String name, String text, boolean isLiteral, int rank) {
-    Given(String name, String text) {
-      this(name, text, false, 0);
+  private record Given(
+      String name,
+      String text,
+      boolean isLiteral,
+      int rank,
+      AtomicBoolean isRead,
+      Map<String, Optional<Secret>> secrets) {
+    Given(String name, String text, boolean isLiteral) {
+      this(name, text, isLiteral, 0, new AtomicBoolean(), new ConcurrentHashMap<>());
+    }
+
+    Given with(int otherRank, AtomicBoolean otherMark) {
+      return new Given(name, text, isLiteral, otherRank, otherMark, secrets);
     }
   }
 
@@ -173,7 +184,7 @@ public final class Settings {
    */
   public Settings with(String name, String key, String text) {
     Settings settings = copy();
-    settings.put(keys.find(key).orElseThrow(() -> unknown(key, key)), new Given(name, text));
+    settings.put(keys.find(key).orElseThrow(() -> unknown(key, key)), new Given(name, text, false));
     return settings;
   }
 
@@ -186,9 +197,7 @@ public final class Settings {
     fallback.byKey.forEach(
         (key, given) -> {
           if (!taken.contains(SettingKeys.family(key))) {
-            settings.byKey.put(
-                key,
-                new Given(given.name(), given.text(), given.isLiteral(), below + given.rank()));
+            settings.byKey.put(key, given.with(below + given.rank(), given.isRead()));
           }
         });
     return settings;
@@ -305,7 +314,7 @@ public final class Settings {
         throw new IllegalArgumentException(
             name + " is text, but was read as a number or a switch; put it in quotes");
       }
-      put(key.get(), new Given(name, text, value instanceof Secret, 0));
+      put(key.get(), new Given(name, text, value instanceof Secret));
     } else if (own.start(1) == 0 && text.isEmpty()) { // could be a password on the next line
       throw new IllegalArgumentException(
           "a key is unknown and has no value; write each setting as key=value on one line");
@@ -381,7 +390,7 @@ public final class Settings {
               || text.contains("=");
       lines.add(isWhole ? text : key.replaceAll("[^0-9]", "") + "=" + text);
     }
-    return new Given(spelt.toString(), lines.toString());
+    return new Given(spelt.toString(), lines.toString(), false);
   }
 
   private static String bare(String value) {
@@ -435,6 +444,34 @@ public final class Settings {
   }
 
   /**
+   * Returns the settings that nothing has read with {@link #get}, {@link #isOn}, {@link #path} or
+   * {@link #secret}, here or in a copy. A start refuses those that are meant for one of its parts,
+   * so give all parts of a member the same {@code Settings} object, or copies of it.
+   *
+   * <p>Reading the result does not count. So {@code settings.unread().or(settings)} has all
+   * settings, for a reader that only borrows those of another part.
+   */
+  public Settings unread() {
+    Settings unread = new Settings(keys, names);
+    byKey.forEach(
+        (key, given) -> {
+          if (!given.isRead().get()) {
+            unread.byKey.put(key, given.with(given.rank(), new AtomicBoolean()));
+          }
+        });
+    return unread;
+  }
+
+  private void markRead(String key) {
+    byKey.forEach(
+        (other, given) -> {
+          if (SettingKeys.whole(other).equals(key)) {
+            given.isRead().set(true);
+          }
+        });
+  }
+
+  /**
    * Refuses the settings that would have no effect.
    *
    * @param reason follows the name in the message, such as {@code "needs servers"}
@@ -483,6 +520,7 @@ public final class Settings {
    * @throws IllegalArgumentException if the parser throws one; the message names the key
    */
   public <T> Optional<T> get(String key, Function<String, T> parser) {
+    markRead(key);
     return given(key)
         .map(
             given -> {
@@ -550,7 +588,12 @@ public final class Settings {
    *     except for that of a key store, is empty
    */
   public Optional<Secret> secret(String key) {
-    return secrets.computeIfAbsent(key, this::readSecret);
+    markRead(key);
+    markRead(key + "-file");
+    Optional<Given> file = given(key + "-file");
+    return file.isEmpty() || given(key).isPresent()
+        ? readSecret(key)
+        : file.get().secrets().computeIfAbsent(key, this::readSecret);
   }
 
   private Optional<Secret> readSecret(String key) {

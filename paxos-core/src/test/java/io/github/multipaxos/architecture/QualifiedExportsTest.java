@@ -35,7 +35,7 @@ class QualifiedExportsTest {
       retry: client coordination replica
       task: client coordination replica testkit
       text.development: host operations replica spring
-      text.unused: host replica spring
+      text.unused: client host operations replica spring
       timing: client operations replica
       wrapper: client codec commit replica testkit
       """;

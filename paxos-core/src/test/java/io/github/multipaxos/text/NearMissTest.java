@@ -1,6 +1,7 @@
 package io.github.multipaxos.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,10 +97,20 @@ class NearMissTest {
         "- PAXOS_PASSWORD=secret",
         "-DPAXOS_PASSWORD=secret",
         "--PAXOS_PASSWORD=secret",
-        "\"PAXOS_PASSWORD\": \"secret\"",
-        "export PAXOS_ADMIN_PASSWORD=secret"
+        "\"PAXOS_PASSWORD\": \"secret\""
       })
-  void warnsOfALineWithSomethingBeforeTheName(String line) throws IOException {
+  void refusesAPasswordWithSomethingBeforeTheName(String line) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(line + "\nPAXOS_ID=1"))
+        .withMessageContainingAll(
+            "app.env: the line with PAXOS_", "write it as PAXOS_PASSWORD=VALUE")
+        .withMessageNotContaining("secret");
+  }
+
+  @Test
+  void warnsOfALineWithSomethingBeforeTheName() throws IOException {
+    String line = "export PAXOS_ADMIN_PASSWORD=secret";
+
     assertThat(read(line + "\nPAXOS_ID=1").givenKeys()).containsExactly("id");
 
     assertThat(warnings)

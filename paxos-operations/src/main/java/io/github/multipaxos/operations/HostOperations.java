@@ -2,7 +2,6 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.development.DevelopmentSettings;
 import java.io.IOException;
 
 /**
@@ -44,27 +43,6 @@ public final class HostOperations {
    * @throws IllegalArgumentException if a setting is invalid, or {@code status.listen} is missing
    */
   public static Runnable serve(PaxosHost host, Settings settings) throws IOException {
-    OperationsOptions options =
-        OperationsSettings.from(settings)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "the status page needs " + settings.nameOf("status.listen")));
-    boolean showsRows = DevelopmentSettings.showsRows(settings);
-    boolean allowsCalls = DevelopmentSettings.allowsCalls(settings);
-    ImplicitServer.Opening opening =
-        () -> {
-          OperationsServer server = start(host, options);
-          server.allowReaders(settings);
-          server.clientPort().await(settings);
-          if (showsRows) {
-            server.showRows();
-          }
-          if (allowsCalls) {
-            server.allowCalls();
-          }
-          return server;
-        };
-    return ImplicitServer.start(options, opening)::close;
+    return ImplicitServer.serve(host, settings, options -> start(host, options));
   }
 }

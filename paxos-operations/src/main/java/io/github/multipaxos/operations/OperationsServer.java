@@ -98,6 +98,19 @@ public final class OperationsServer implements AutoCloseable {
   }
 
   /**
+   * Serves the status of a node as {@link OperationsSettings} say, until the result is run or the
+   * application starts a server of its own on that address. A node whose builder has the settings
+   * calls this by itself.
+   *
+   * @return what stops the server
+   * @throws IOException if the server cannot listen, or cannot read its certificates
+   * @throws IllegalArgumentException if a setting is invalid, or {@code status.listen} is missing
+   */
+  public static Runnable serve(PaxosNode<?, ?> node, Settings settings) throws IOException {
+    return ImplicitServer.serve(node, settings, options -> start(node, options));
+  }
+
+  /**
    * Serves the probes and the progress of a node's start, which takes long if it restores a large
    * snapshot. Call it before {@link PaxosNode.Builder#start}. The node is shown as not ready, and
    * as live unless its start hangs, also in {@code /metrics}. A server that you then {@linkplain
@@ -114,16 +127,16 @@ public final class OperationsServer implements AutoCloseable {
   public static Runnable whileStarting(PaxosNode.Builder<?, ?> node, OperationsOptions options) {
     StartingRoutes starting = new StartingRoutes(BuilderAccess.progressOf(node));
     ImplicitServer.Opening opening =
-        () ->
+        given ->
             start(
-                options.withMetrics(starting::metrics),
+                given.withMetrics(starting::metrics),
                 starting.start()::cluster,
                 tables -> starting,
                 timer -> {
                   throw new IllegalStateException("the options have metrics");
                 });
     try {
-      return ImplicitServer.start(options, opening)::close;
+      return ImplicitServer.start(null, options, opening)::close;
     } catch (IOException e) {
       AsyncLogger.of(OperationsServer.class).warn("cannot show the start: {}", e.getMessage());
       return () -> {};
@@ -146,7 +159,7 @@ public final class OperationsServer implements AutoCloseable {
       Function<StatusTables, Routes> routesOf,
       Function<Consumer<Runnable>, PrometheusMetrics> own)
       throws IOException {
-    Optional<OperationsServer> earlier = ImplicitServer.takeOver(options.listen());
+    Optional<OperationsServer> earlier = ImplicitServer.takeOver(options);
     RowRoutes rows = new RowRoutes();
     if (earlier.isPresent() && earlier.get().rows.isOn()) {
       rows.switchOn();

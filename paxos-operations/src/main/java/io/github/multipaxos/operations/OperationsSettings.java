@@ -1,9 +1,9 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import java.io.IOException;
@@ -41,12 +41,7 @@ public final class OperationsSettings {
       Settings settings, Optional<Supplier<SSLContext>> ofMembers) {
     Optional<InetSocketAddress> listen = settings.get("status.listen", OperationsSettings::address);
     if (listen.isEmpty()) {
-      settings.warn(
-          key -> key.matches("status\\.(calls|changes|rows|tls)") && settings.isOn(key),
-          "has no effect without "
-              + settings.nameOf("status.listen")
-              + ", which opens the status page",
-          AsyncLogger.of(OperationsSettings.class)::warn);
+      UnusedSettings.ofStatusPort(settings);
       return Optional.empty();
     }
     Optional<Supplier<SSLContext>> tls =
@@ -117,8 +112,9 @@ public final class OperationsSettings {
   private static final class Certificates {
 
     static Supplier<SSLContext> of(Settings settings) throws IOException {
+      Settings borrowed = settings.unread().or(settings); // The transport must read them too.
       return RotatingContext.of(
-          KeyFiles.from(settings, "tls").orElseThrow(() -> withoutCertificate(settings)));
+          KeyFiles.from(borrowed, "tls").orElseThrow(() -> withoutCertificate(settings)));
     }
   }
 }

@@ -72,7 +72,7 @@ class SwitchablePortTest {
   void answersARequestForRowsDuringTheStartAsOneThatMayBeRepeated() throws IOException {
     showAStart();
 
-    try (OperationsServer early = ImplicitServer.takeOver(options.listen()).orElseThrow();
+    try (OperationsServer early = ImplicitServer.takeOver(options).orElseThrow();
         Socket socket = connect()) {
       early.showRows();
       socket

@@ -34,6 +34,7 @@ import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.development.DevelopmentSettings;
+import io.github.multipaxos.text.unused.StatusPort;
 import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.wrapper.Carried;
 import java.io.IOException;
@@ -367,6 +368,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
         key -> key.matches("client\\.(ttl|grace|timeout)") && !settings.has("servers"),
         "has no effect on a replica or its client(), unless your code passes it to ClientOptions.with",
         log);
+    StatusPort.check(settings);
     Map<String, FurtherGroup<?>> further = FurtherGroup.byName(groups);
     ServedMachine<S, C, R> served = wrap(machine); // before a directory is made for bad types
     PaxosHost host = PaxosHost.builder().cluster(machine.name()).settings(settings).start();
@@ -374,7 +376,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
     Runnable closeStatus = () -> {};
     Replica<S, C, R> replica = null;
     try {
-      closeStatus = StatusPort.open(host, settings);
+      closeStatus = StatusPort.ofHost(host, settings);
       replica =
           FurtherGroup.startAll(
               host,

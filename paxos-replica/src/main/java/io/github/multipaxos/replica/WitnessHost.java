@@ -4,6 +4,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.host.warning.HostAccess;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.unused.StatusPort;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +17,11 @@ final class WitnessHost {
 
   static void run(String cluster, Settings settings, List<String> groups)
       throws IOException, InterruptedException {
+    StatusPort.check(settings);
     Runnable closeStatus = () -> {};
     try (PaxosHost host = PaxosHost.builder().cluster(cluster).joins().settings(settings).start()) {
       Runnable release = HostAccess.get().holdReadiness(host);
-      closeStatus = StatusPort.open(host, settings);
+      closeStatus = StatusPort.ofHost(host, settings);
       start(host.main());
       host.startGroups(groups, (name, group) -> start(group));
       release.run();

@@ -83,7 +83,6 @@ class PackagesTest {
             "TestCluster",
             // These three are not public.
             "Bridge",
-            "StatusPort",
             "WitnessHost");
   }
 }

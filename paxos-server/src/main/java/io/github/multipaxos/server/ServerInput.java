@@ -27,10 +27,6 @@ final class ServerInput {
   private static final String OF_CLIENTS =
       "PAXOS_(SERVERS|CLIENT_(TTL|GRACE|TIMEOUT|USER|PASSWORD.*))";
 
-  /** With these, the command {@code paxos} gets its credentials, or leave to use plain text. */
-  private static final String OF_COMMAND =
-      "PAXOS_(TLS_(CERT_FILE|KEY_FILE|CA_CERT_FILE|KEY_STORE)|TRUSTED_NETWORK|PASSWORD)";
-
   /** Start scripts have these for any port, and obeying them could move or open one. */
   private static final String OF_SCRIPTS = "PAXOS_(STATUS_)?(PORT|BIND)";
 
@@ -65,7 +61,7 @@ final class ServerInput {
             .description(
                 "A setting of docs/reference/settings.md, such as election-timeout=2s or"
                     + " serve.max-connections=500. Default: its environment variable, such as"
-                    + " PAXOS_ELECTION_TIMEOUT. With --id or --fleet-self, the variables for the members' key files, for ports and bind addresses, and PAXOS_TRUSTED_NETWORK are ignored, because they may be meant for a client or a script.")
+                    + " PAXOS_ELECTION_TIMEOUT. With --id or --fleet-self, PAXOS_TRUSTED_NETWORK is ignored, because it may be meant for a client, and the variables for ports and bind addresses are refused.")
             .build());
   }
 
@@ -178,11 +174,7 @@ final class ServerInput {
     for (String start : List.of(prefix, "PAXOS_SERVE", "PAXOS")) {
       for (String key : List.of("password", "password-file")) {
         String name = variable(key).replace("PAXOS", start);
-        // For a server with variables of its own, this one is the command's.
-        String value =
-            name.matches(OF_COMMAND) && hasId(line) && !prefix.equals("PAXOS")
-                ? null
-                : variables.remove(name);
+        String value = variables.remove(name);
         if (value != null && first == null) {
           first = name;
           settings = line.with(name, "serve." + key, value);
@@ -200,32 +192,34 @@ final class ServerInput {
 
   /** Returns whether a variable is rather one of the script that has written the command line. */
   private boolean isPassedOver(String name, String value) {
-    if (name.matches(OF_COMMAND)) {
+    if (name.equals("PAXOS_TRUSTED_NETWORK")) {
       // What a shell has set for the command must not open the ports of a server.
       LOG.info("{} is left to the command paxos, because the command line has the id", name);
       return true;
     }
-    if (name.matches("PAXOS_(?!TLS_).*(PAS+W|SECRET).*|.*KEY_STORE_PASSWORD")) {
+    if (name.matches("PAXOS_.*(PAS+W|SECRET).*|PAXOS_TLS_.*(CERT|KEY).*")) {
       return false; // to lose one of these would open a port
     }
+    Settings given;
     try {
-      if (none.with(Map.of(name, value), "paxos").givenKeys().isEmpty()
-          || !name.matches(OF_SCRIPTS)) {
-        return false;
-      }
-      LOG.warn("{} is ignored, because the command line has the id; give it as a flag", name);
+      given = none.with(Map.of(name, value), "paxos");
     } catch (UnresolvedPlaceholderException e) {
       throw e;
     } catch (IllegalArgumentException e) {
       LOG.warn("a variable is ignored: {}", e.getMessage());
+      return true;
     }
-    return true;
+    given.refuse(
+        key -> name.matches(OF_SCRIPTS),
+        "may be meant for a script, because the command line has the id; give it as a flag, or unset it");
+    return false;
   }
 
   private Settings withVariables(Settings line, Map<String, String> variables) {
     List<String> likePassword =
         variables.keySet().stream()
             .filter(it -> it.matches("(PAXOS|" + prefix + ")_(?!STATUS_|.*STORE_).*PAS+[WO].*"))
+            .filter(it -> !it.matches(OF_CLIENTS + "|.*_(SERVICE|PORT)(_.*)?")) // or of Kubernetes
             .toList();
     Settings settings = withPassword(line, variables);
     String bootstrap = variables.remove(prefix + "_BOOTSTRAP");
@@ -257,10 +251,9 @@ final class ServerInput {
     }
     if (!likePassword.isEmpty()
         && settings.givenKeys().stream().noneMatch(it -> it.matches("(serve\\.)?password.*"))) {
-      LOG.warn(
-          "clients need no password: this server reads {}_PASSWORD, not {}",
-          prefix,
-          String.join(" or ", likePassword));
+      throw new IllegalArgumentException(
+          "clients would need no password, because this server reads %s_PASSWORD, not %s; rename that variable, or unset it"
+              .formatted(prefix, String.join(" or ", likePassword)));
     }
     return settings;
   }

@@ -25,7 +25,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 
 /** The settings of a server, and what every server makes of them. */
 public final class ServerOptions {
@@ -124,10 +123,9 @@ public final class ServerOptions {
 
   private static Settings withStatusAddress(Settings settings) {
     if (!settings.has("status-port") && !settings.has("status.listen")) {
-      settings.warn(
-          key -> key.matches("status-bind|status\\.password.*"),
-          "has no effect without --status-port, which opens the status page",
-          LoggerFactory.getLogger(ServerOptions.class)::warn);
+      settings.refuse(
+          "status-bind"::equals,
+          "has no effect without --status-port, which opens the status page; set that, or remove it");
       return settings;
     }
     InetSocketAddress address = address(settings, "status.listen", "status-", "127.0.0.1", 0);
@@ -203,10 +201,7 @@ public final class ServerOptions {
           Optional.empty(),
           settings);
     }
-    PaxosHost.Builder builder = PaxosHost.builder().config(config).settings(withSegmentBytes());
-    String password = "tls.key-store-password"; // its file may be a pipe, which has been read
-    settings.secret(password).ifPresent(it -> builder.settings(Settings.of(Map.of(password, it))));
-    PaxosHost host = builder.start();
+    PaxosHost host = PaxosHost.builder().config(config).settings(withSegmentBytes()).start();
     return new Placement(beforeStart.andThen(host.main()), Optional.of(host), settings);
   }
 

@@ -17,8 +17,10 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.spring.shedlock.PaxosLockProvider;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyTransport;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.pkitesting.CertificateBuilder;
@@ -297,10 +299,18 @@ class AutoConfigurationTest {
           paxos.status.password=${NO}  | paxos.status.password has an unresolved placeholder
           PAXOS_BOOTSTRAP=false        | told to use an existing data directory
           paxos.sessions.max-ttl=1s    | is no setting
-          paxos.status.changes=true    | needs paxos.status.listen
+          paxos.status.changes=true    | has no effect without paxos.status.listen
           """)
   void namesABadProperty(String property, String message) {
     member(property).run(it -> assertThat(it).getFailure().hasStackTraceContaining(message));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"paxos.ssl-bundle, a", "paxos.tls.cert-file, a", "paxos.listen, 127.0.0.1"})
+  void refusesAPropertyThatATransportBeanHasNotRead(String key, String value) {
+    member(key + "=" + value)
+        .withBean(Transport.class, NettyTransport::create)
+        .run(it -> assertThat(it).getFailure().hasStackTraceContaining(key + " has no effect"));
   }
 
   @Test

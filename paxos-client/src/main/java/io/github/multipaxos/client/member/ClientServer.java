@@ -4,6 +4,7 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import java.io.IOException;
@@ -397,13 +398,14 @@ public final class ClientServer implements AutoCloseable {
             "serve.certificates needs TLS; set serve.tls.cert-file, serve.tls.key-file and"
                 + " serve.tls.ca-cert-file too. In code, acceptCertificates() needs tls(…)");
       }
+      UnusedSettings.ofClientPort(Objects.requireNonNull(endpoint).node(), !passwords.isEmpty());
       InetSocketAddress wanted = listenAddress();
       Limits limits = limits();
       Load load = new Load(limits);
       Logins logins =
           new Logins(passwords, tls != null && (acceptsCertificates || passwords.isEmpty()));
       List<Gate<?, ?, ?>> gates = new ArrayList<>(added);
-      gates.add(0, new Gate<>(Objects.requireNonNull(endpoint), authorizer));
+      gates.add(0, new Gate<>(endpoint, authorizer));
       List<Door> doors = new ArrayList<>();
       for (Gate<?, ?, ?> gate : gates) {
         doors.add(new Door(gate, added.isEmpty() ? load : new Load(load, limits), addresses));

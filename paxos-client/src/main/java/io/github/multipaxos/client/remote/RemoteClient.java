@@ -173,9 +173,10 @@ public final class RemoteClient {
       options = options.with(settings);
       repeatsQueries = settings.get("client.repeat-queries", Values::bool).orElse(repeatsQueries);
       isTrusted = settings.get("trusted-network", Values::bool).orElse(isTrusted);
-      ClientContexts.from(settings).ifPresent(this::tls); // also checks the certificate's usage
+      Settings borrowed = settings.unread().or(settings); // A member may share the keys tls.*.
+      ClientContexts.from(borrowed).ifPresent(this::tls); // also checks the certificate's usage
       if (settings.has("tls.cert-file") || settings.has("tls.key-store")) {
-        tls(KeyFiles.from(settings, "tls").orElseThrow());
+        tls(KeyFiles.from(borrowed, "tls").orElseThrow());
       }
       settings.warn(
           "tls.reload"::equals,

@@ -53,7 +53,9 @@ public final class DevelopmentSettings {
                 + " development, remove the other setting")
             .formatted(name, name));
     settings.refuse(
-        key -> key.matches("(serve|status)\\.listen") && !isLoopback(settings, key),
+        key ->
+            key.matches("(serve|status)\\.listen")
+                && !isLoopback(settings.unread().or(settings), key),
         "must have a loopback address such as 127.0.0.1 beside %s. In production, remove %s"
             .formatted(name, name));
   }

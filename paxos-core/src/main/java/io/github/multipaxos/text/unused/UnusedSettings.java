@@ -2,15 +2,31 @@ package io.github.multipaxos.text.unused;
 
 import io.github.multipaxos.text.Settings;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Warns of settings that are valid, but have no effect without another, or beside it. Earlier
- * releases started with them, so they are not refused.
+ * Refuses the settings that nothing has {@linkplain Settings#unread read} when the part that they
+ * are meant for starts. Only warns of those that a stricter setting overrules, or that a client may
+ * read later.
  */
 public final class UnusedSettings {
+
+  /** Without {@code trusted-network}, a transport is only stricter, and clients read it too. */
+  private static final String OF_TRANSPORT =
+      "tls\\..*|ssl-bundle|listen|max-frame-bytes|outbound-bytes|(connect|handshake|silence)-timeout"
+          + "|m..-reconnect|keep-alive|spin";
+
+  private static final String OF_LOG = "data|segment-bytes|block-bytes|durability|unwritten-bytes";
+  private static final String OF_CLIENT_PORT = "serve\\.(?!trusted-network).*";
+
+  /** A client port starts after its node, so it is checked against the settings of that node. */
+  private static final Map<Object, Settings> BY_NODE =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   private UnusedSettings() {}
 
@@ -21,6 +37,7 @@ public final class UnusedSettings {
    */
   public static void ofMember(Settings settings, Duration lease, Consumer<String> log) {
     settings.warnOfNearMisses(log);
+    ofStatusPort(settings);
     boolean hasLeases =
         !lease.isZero()
             || settings.givenKeys().stream().anyMatch(it -> it.endsWith("lease-duration"));
@@ -34,13 +51,79 @@ public final class UnusedSettings {
         log);
   }
 
-  /** Checks the settings of a node that has no host. */
-  public static void ofLoneNode(Settings settings, Duration lease, Consumer<String> log) {
+  /**
+   * Checks the settings of a node that has no host.
+   *
+   * @param hasNoClients whether no client port can serve its state machine
+   */
+  public static void ofLoneNode(
+      Settings settings, Duration lease, boolean hasNoClients, Consumer<String> log) {
     ofMember(settings, lease, log);
-    settings.warn(
+    Settings unread = settings.unread();
+    unread.refuse(
         key -> key.matches("groups\\..*|generation|lost|spread-leaders|new-in"),
-        "has no effect on this node, because it is not a group of a host",
-        log);
+        "has no effect on this node, because it is not a group of a host; remove it");
+    unread.refuse(
+        key -> key.matches(OF_LOG),
+        "has no effect, because the log of this node has not read it; remove it, or create the log"
+            + " with FileLog.from(settings)");
+    if (hasNoClients) {
+      unread.warn(
+          key -> key.matches(OF_CLIENT_PORT) || isPasswordOfPort(settings, key),
+          "has no effect, because a plain StateMachine has no port for clients; remove it",
+          UnusedSettings::refuse);
+    }
+  }
+
+  /** Checks the settings of a node that connects to other members. */
+  public static void ofTransport(Settings settings) {
+    settings
+        .unread()
+        .refuse(
+            key -> key.matches(OF_TRANSPORT),
+            "has no effect, because the transport of this node has not read it; remove it, or create"
+                + " the transport with NettyTransport.create(NettyOptions.defaults().with(settings))."
+                + " For a group, give the settings to its host");
+  }
+
+  /** Refuses the settings of a status port that has no address. */
+  public static void ofStatusPort(Settings settings) {
+    Settings unread = settings.unread();
+    if (!settings.has("status.listen")) {
+      unread.warn(
+          key -> key.startsWith("status.") && (key.contains("password") || unread.isOn(key)),
+          "has no effect without %s, which opens the status page; set that, or remove it"
+              .formatted(settings.nameOf("status.listen")),
+          UnusedSettings::refuse);
+    }
+  }
+
+  /** Notes the settings of a node, or of its host, for {@link #ofClientPort}. */
+  public static void note(Object node, Settings settings) {
+    BY_NODE.put(node, settings);
+  }
+
+  /** Checks the settings of a node whose client port is about to open. */
+  public static void ofClientPort(Object node, boolean hasPassword) {
+    Settings settings = BY_NODE.get(node);
+    if (settings != null) {
+      settings
+          .unread()
+          .refuse(
+              key ->
+                  key.matches(OF_CLIENT_PORT) || (!hasPassword && isPasswordOfPort(settings, key)),
+              "has no effect, because the port for clients has not read it; remove it, or call"
+                  + " settings(…) of the ClientServer's builder");
+    }
+  }
+
+  private static boolean isPasswordOfPort(Settings settings, String key) {
+    return key.startsWith("password") && !settings.has("servers");
+  }
+
+  /** Refuses through {@link Settings#warn}, which spares the variables of the command. */
+  private static void refuse(String message) {
+    throw new IllegalArgumentException(message);
   }
 
   /**
@@ -48,14 +131,6 @@ public final class UnusedSettings {
    * application. The servers have further uses for some, and check those themselves.
    */
   public static void ofApplication(Settings settings, Consumer<String> log) {
-    if (!settings.has("status.listen")) {
-      settings.warn(
-          key -> key.startsWith("status.") && (key.contains("password") || settings.isOn(key)),
-          "has no effect without "
-              + settings.nameOf("status.listen")
-              + ", which opens the status page",
-          log);
-    }
     besideTls(settings, "", log);
     besideTls(settings, "serve.", log);
     List<String> readers =
@@ -63,12 +138,18 @@ public final class UnusedSettings {
             .filter(settings::has)
             .map(it -> it.equals("servers") ? "client.password" : "serve.password")
             .toList();
-    if (readers.stream().allMatch(it -> settings.has(it) || settings.has(it + "-file"))) {
+    if (readers.isEmpty()) {
+      settings
+          .unread()
+          .warn(
+              key -> key.startsWith("password"),
+              "protects nothing without %s; set that, or remove it"
+                  .formatted(settings.nameOf("serve.listen")),
+              UnusedSettings::refuse);
+    } else if (readers.stream().allMatch(it -> settings.has(it) || settings.has(it + "-file"))) {
       settings.warn(
           key -> key.startsWith("password"),
-          readers.isEmpty()
-              ? "protects nothing without " + settings.nameOf("serve.listen")
-              : "has no effect beside " + settings.nameOf(givenOf(settings, readers.get(0))),
+          "has no effect beside " + settings.nameOf(givenOf(settings, readers.get(0))),
           log);
     }
     if (!settings.has("servers")) {

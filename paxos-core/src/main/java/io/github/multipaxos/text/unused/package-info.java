@@ -1,4 +1,4 @@
-/** The warnings of settings that have no effect, which the modules share. Not exported to users. */
+/** Sees to it that each setting takes effect, or stops the start. Not exported to users. */
 @NullMarked
 package io.github.multipaxos.text.unused;
 

@@ -104,6 +104,7 @@ class KvServerTest {
     "--password-file=,     KV_PASSWORD,          file",
     "--data=,              KV_PASSWORD_FILE,     file",
     "--data=,              PAXOS_PASSWORDFILE,   file",
+    "--data=,              PAXOS_PASSWORD,       variable",
     "--data=,              KV_PASSWORD,          variable"
   })
   void takesThePasswordOfTheFirstSource(String flag, String variable, String password)
@@ -247,7 +248,7 @@ class KvServerTest {
     assertThat(err.toString().lines())
         .singleElement()
         .asString()
-        .contains("refuses to listen on 0.0.0.0")
+        .contains("refuses to listen on 192.0.2.1:7000")
         .contains("set tls.cert-file, tls.key-file and tls.ca-cert-file, or trusted-network");
   }
 

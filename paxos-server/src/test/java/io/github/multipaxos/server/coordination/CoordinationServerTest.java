@@ -420,16 +420,42 @@ class CoordinationServerTest {
             "",
             "PAXOS_PORT",
             "7001",
-            "PAXOS_STATUS_PORT",
-            "8081");
+            "PAXOS_CLIENT_PASSWORD",
+            "of a client",
+            "PAXOS_STATUS_PASSWORD",
+            "of the command");
 
-    ServerOptions options = read(variables, words("--status-changes --status-bind=0.0.0.0"));
+    ServerOptions options = read(variables, words("--port=7001"));
 
-    assertThat(options.settings().givenKeys()).doesNotContain("join", "port", "status.listen");
+    assertThat(options.settings().givenKeys()).doesNotContain("join", "status.password");
   }
 
   @ParameterizedTest
-  @CsvSource({"PAXOS_SERVE_PASSWORD,''", "PAXOS_SERVE_PASWORD,word", "PAXOS_EXISTING,${UNSET}"})
+  @ValueSource(strings = {"--status-changes", "--status-tls", "--status-bind"})
+  void refusesAFlagOfAStatusPortThatStaysClosed(String flag) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(Map.of(), words(flag + (flag.endsWith("bind") ? "=0.0.0.0" : ""))))
+        .withMessageStartingWith(flag + " has no effect without --status-port");
+  }
+
+  @Test
+  void takesTheVariablesOfTlsBesideAWholeCommandLine() throws IOException {
+    Map<String, String> variables =
+        Map.of(
+            "PAXOS_TLS_CERT_FILE", "a", "PAXOS_TLS_KEY_FILE", "b", "PAXOS_TLS_CA_CERT_FILE", "c");
+
+    assertThat(read(variables, words("")).settings().givenKeys()).contains("tls.cert-file");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PAXOS_BIND,127.0.0.1",
+    "PAXOS_TLS_CERT,a",
+    "PAXOS_ADMIN_PASSWORD,word",
+    "PAXOS_SERVE_PASSWORD,''",
+    "PAXOS_SERVE_PASWORD,word",
+    "PAXOS_EXISTING,${UNSET}"
+  })
   void aWholeCommandLineDoesNotExcuseALostProtection(String variable, String value) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read(Map.of(variable, value), words("")).password())

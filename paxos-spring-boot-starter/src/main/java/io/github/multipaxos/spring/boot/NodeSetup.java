@@ -13,6 +13,7 @@ import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.github.multipaxos.transport.netty.Tls;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,6 +118,8 @@ final class NodeSetup {
                 .formatted(part.getSimpleName()));
       }
     }
+    // This bean reads paxos.status.*, so that the host leaves the port to it.
+    var unused = beans.getBeanProvider(EarlyStatus.class).getIfAvailable();
     return host.transport(tls()).settings(settings()).start();
   }
 
@@ -134,23 +137,30 @@ final class NodeSetup {
   }
 
   private void place(PaxosNode.Builder<?, ?> node, Settings settings) {
-    warnBeside(DurableLog.class, "segment-bytes|block-bytes|durability|unwritten-bytes");
-    warnBeside(
+    leaveTo(DurableLog.class, "data|segment-bytes|block-bytes|durability|unwritten-bytes");
+    leaveTo(
         Transport.class,
-        "max-frame-bytes|outbound-bytes|(connect|handshake|silence)-timeout|m..-reconnect|keep-alive"
-            + "|spin|listen"
-            + (settings.isOn("status.tls") ? "" : "|ssl-bundle|tls\\..*"));
+        "max-frame-bytes|outbound-bytes|(connect|handshake|silence)-timeout|m..-reconnect|keep-alive|spin");
+    if (has(Transport.class) && settings.isOn("status.tls")) {
+      var unused = KeyFiles.from(settings, "tls"); // They are then only for the status port.
+    }
     node.settings(settings)
         .log(beans.getBeanProvider(DurableLog.class).getIfAvailable(() -> FileLog.from(settings)))
         .transport(beans.getBeanProvider(Transport.class).getIfAvailable(this::transport));
   }
 
-  private void warnBeside(Class<?> part, String keys) {
+  /**
+   * Counts keys as read, because a bean may take them from the environment, which nobody can see.
+   * The keys that protect a port are not among them, and stop the start.
+   */
+  private void leaveTo(Class<?> part, String keys) {
     if (has(part)) {
-      properties
-          .settings()
+      settings()
           .warn(
-              key -> key.matches(keys),
+              key ->
+                  key.matches(keys)
+                      && settings().get(key, it -> it).isPresent()
+                      && !key.equals("data"),
               "has no effect unless your own " + part.getSimpleName() + " bean reads it",
               AsyncLogger.of(NodeSetup.class)::warn);
     }
