@@ -141,7 +141,7 @@ class UnreadSettingsTest {
   void aNodeServesItsStatusAtEachStartUntilItCloses() throws IOException {
     Settings settings = withStatus();
     for (int start = 0; start < 2; start++) {
-      try (var node = node(settings).start()) {
+      try (var unused = node(settings).start()) {
         assertThat(codeOf("/live")).isEqualTo(200);
         assertThat(codeOf("/status")).isEqualTo(401);
       }

@@ -33,7 +33,12 @@ final class ServerSockets {
     try {
       for (InetSocketAddress address : addresses.subList(1, addresses.size())) {
         Channel further = bind(loops, address, backlog, self, log, accepted);
-        first.closeFuture().addListener(closed -> further.close());
+        first
+            .closeFuture()
+            .addListener(
+                closed -> {
+                  var unused = further.close();
+                });
       }
     } catch (IOException e) {
       first.close().awaitUninterruptibly();
