@@ -29,6 +29,7 @@ import io.github.multipaxos.node.base.StartProgress;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import io.github.multipaxos.text.development.DevelopmentSettings;
+import io.github.multipaxos.text.unused.StatusPort;
 import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import java.io.IOException;
@@ -202,6 +203,7 @@ public final class PaxosHost implements AutoCloseable {
   private final HostOptions options;
   private final Replicas replicas;
   private final RunningHost running;
+  private volatile Runnable closeStatus = () -> {};
 
   private PaxosHost(HostOptions options, HostClock clock, Platform.Factory platforms)
       throws IOException {
@@ -459,7 +461,9 @@ public final class PaxosHost implements AutoCloseable {
    * @throws IllegalStateException if called on one of these threads
    */
   public Optional<String> awaitStop() throws InterruptedException {
-    return running.awaitStop();
+    Optional<String> failure = running.awaitStop();
+    closeStatus.run(); // That port would keep the process alive.
+    return failure;
   }
 
   /**
@@ -470,6 +474,7 @@ public final class PaxosHost implements AutoCloseable {
   @Override
   public void close() {
     running.close();
+    closeStatus.run();
   }
 
   private static <T> T required(@Nullable T value, String what) {
@@ -622,6 +627,9 @@ public final class PaxosHost implements AutoCloseable {
      *       existing groups.
      *   <li>{@code existing}: the host refuses to create the group.
      * </ul>
+     *
+     * <p>With {@code status.listen}, the host serves its status until {@link PaxosHost#close} or
+     * {@link PaxosHost#awaitStop} returns, as a {@linkplain PaxosNode.Builder node} does.
      */
     public Builder settings(Settings settings) {
       this.settings = required(settings, "settings(…)").or(this.settings);
@@ -650,7 +658,17 @@ public final class PaxosHost implements AutoCloseable {
       options.check();
       UnusedSettings.ofMember(
           settings, config.leaseDuration(), AsyncLogger.of("io.github.multipaxos.host")::warn);
-      return new PaxosHost(options, clock, platforms);
+      boolean opensStatus = StatusPort.isLeftToMember(settings);
+      PaxosHost host = new PaxosHost(options, clock, platforms);
+      if (opensStatus) {
+        try {
+          host.closeStatus = StatusPort.ofHost(host, settings);
+        } catch (IOException | RuntimeException e) {
+          host.close();
+          throw e;
+        }
+      }
+      return host;
     }
 
     private HostOptions ofDevelopment() {
