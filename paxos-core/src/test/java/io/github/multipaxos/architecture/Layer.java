@@ -68,7 +68,7 @@ enum Layer {
       "watch",
       "wrapper"),
   /** Repeats calls of the API. */
-  RETRY("retry", ""),
+  RETRY("retry", "", "task"),
   /** Built on the API, like any application. */
   REGISTER("register", "model", "spi", "", "PaxosNode", "retry"),
   /**

@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
+import io.github.multipaxos.transport.netty.loop.AllocatorEvents;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
@@ -42,6 +43,10 @@ public record NettyOptions(
 
   private static final Duration MAX_SPIN = Duration.ofMillis(100);
   private static final Duration MAX_RECONNECT = Duration.ofMillis(500);
+
+  static {
+    AllocatorEvents.disableInDeployments();
+  }
 
   /**
    * Checks that each size and timeout is in its range, and that they are consistent with each

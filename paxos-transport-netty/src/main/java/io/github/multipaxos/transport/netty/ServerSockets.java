@@ -7,6 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
+import io.netty.util.concurrent.FastThreadLocal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -80,6 +81,7 @@ final class ServerSockets {
     }
     Channel server = bound.channel();
     server.pipeline().addLast(new AcceptErrors(self, log));
+    FastThreadLocal.destroy(); // or the calling thread would keep the class loader of Netty
     LOG.info("listening node={} address={}", self, server.localAddress());
     return server;
   }
