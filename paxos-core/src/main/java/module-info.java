@@ -23,6 +23,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.log,
       io.github.multipaxos.operations,
       io.github.multipaxos.replica,
+      io.github.multipaxos.spring,
       io.github.multipaxos.tables.rocksdb;
   exports io.github.multipaxos.logging to
       io.github.multipaxos.client,

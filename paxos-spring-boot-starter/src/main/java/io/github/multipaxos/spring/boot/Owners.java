@@ -1,5 +1,6 @@
 package io.github.multipaxos.spring.boot;
 
+import io.github.multipaxos.files.OwnerOnly;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -236,6 +237,7 @@ final class Owners {
   synchronized void note(Group group) {
     String place = layout.isMain(group) ? PaxosHost.MAIN : GROUP;
     if (recorded(place).contains(group.name())) {
+      OwnerOnly.restrict(data.resolve(FILE));
       return;
     }
     if (layout.isMain(group)) {
@@ -246,7 +248,7 @@ final class Owners {
     try {
       Files.deleteIfExists(next);
       try (OutputStream out =
-          Files.newOutputStream(next, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC)) {
+          Files.newOutputStream(OwnerOnly.createFile(next), StandardOpenOption.SYNC)) {
         places.store(out, null);
       }
       Files.move(next, data.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
