@@ -350,10 +350,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * histories}, and then runs again, possibly with the same token.
    *
    * <p>A deposed leader may learn that late, so tasks on two nodes can overlap: protect what they
-   * write with {@link Grant#token}. That is a slot, so it is unrelated to {@link Tokens}, and after
-   * {@code paxos recover} it can be lower than before; a backup and a restore make it rise again.
-   * Closing the grant does not give up the leadership. Closing the registration waits up to five
-   * seconds for the task.
+   * write with {@link Grant#token}. That is a slot, so it is unrelated to {@link Tokens}. Closing
+   * the grant does not give up the leadership. Closing the registration waits up to five seconds
+   * for the task.
    *
    * <p>An upgrade of the cluster (a new level or command version) also ends the term, and so does a
    * disputed state. The only voter of a cluster keeps its term even if its process is paused for a
