@@ -617,11 +617,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /**
      * Makes {@link #start} fail if the log is missing or empty, so that the node never founds a
-     * cluster. Use it for every start of a first member except the very first one, and for a
-     * directory that {@code paxos restore}, {@code recover} or {@code migrate} has written. Without
-     * it, a first member that has lost its volume founds a second cluster if no member of its own
-     * can reach it. A node that {@link #joins} never founds a cluster, but may use this too once it
-     * has a directory.
+     * cluster. Without it, a first member with an empty log waits for {@linkplain
+     * DurableLog#foundingFile the file that permits a founding}. It does not wait if all members
+     * have loopback addresses, or if its log names no such file. Protect those members with this
+     * call, at every start except the very first one. A node that {@link #joins} never founds a
+     * cluster, but may use this too once it has a directory.
      */
     public Builder<C, R> existing() {
       this.isExisting = true;
@@ -879,6 +879,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     /**
      * Starts the node and returns when it accepts connections. It does not wait for a leader or for
      * other members, and the state machine catches up with the log in the background.
+     *
+     * <p>A new cluster is not ready until you create the file {@code new-cluster} in the data
+     * directory of one member, unless all members have loopback addresses.
      *
      * <p>A first member of a cluster, if its log is empty, first listens for {@linkplain
      * Transport#redialTime a moment} whether members of an existing cluster call it. On a host,

@@ -28,7 +28,7 @@ public record Flag(
           of(
               "--fleet-address TEMPLATE",
               "fleet.address",
-              "Run as a fleet, which founds itself once, replaces a member that has lost its volume, and follows its size. The peer address of every member, with {} for its ordinal: kv-{}.kv.shop.svc:7001. Requires --fleet-self, a size, and the file .volume in a new data directory. Replaces --id, --members, --join and --existing."),
+              "Run as a fleet, which replaces a member that has lost its volume, and follows its size. The peer address of every member, with {} for its ordinal: kv-{}.kv.shop.svc:7001. Requires --fleet-self, a size, and the file .volume in a new data directory. Replaces --id, --members, --join and --existing."),
           of(
               "--fleet-self NAME",
               "fleet.self",
@@ -53,7 +53,7 @@ public record Flag(
           of(
               "--existing",
               "existing",
-              "Refuse to start if the data directory is missing or empty, and so never found a cluster. Give it to a first member at every start but the very first. The environment variable PAXOS_BOOTSTRAP=false does the same, except for a node that joins."),
+              "Refuse to start if the data directory is missing or empty, and so never found a cluster. Otherwise a new cluster waits for the file new-cluster in one data directory, unless all members are on loopback. The environment variable PAXOS_BOOTSTRAP=false does the same, except for a node that joins."),
           of(
               "--skip-commands NAMES",
               "skip-commands",

@@ -2,7 +2,6 @@ package io.github.multipaxos.server;
 
 import io.github.multipaxos.failure.UnresolvedPlaceholderException;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -223,16 +222,8 @@ final class ServerInput {
             .toList();
     Settings settings = withPassword(line, variables);
     String bootstrap = variables.remove(prefix + "_BOOTSTRAP");
-    String bySize = variables.remove(prefix + "_BOOTSTRAP_BY_SIZE");
     if (bootstrap != null) {
-      Settings given = none.with(prefix + "_BOOTSTRAP", "bootstrap", bootstrap);
-      // The image sets the variable to false, and a pod can only override it, not remove it. But
-      // true lets a fleet of any size found, so the second variable restores the default.
-      boolean isDefault =
-          bySize != null
-              && isTrue(none.with(prefix + "_BOOTSTRAP_BY_SIZE", "bootstrap", bySize))
-              && isTrue(given);
-      settings = isDefault ? settings : settings.or(given);
+      settings = settings.or(none.with(prefix + "_BOOTSTRAP", "bootstrap", bootstrap));
     }
     variables.keySet().removeIf(name -> !name.startsWith("PAXOS_") || name.matches(OF_CLIENTS));
     if (hasId(line)) {
@@ -256,10 +247,6 @@ final class ServerInput {
               .formatted(prefix, String.join(" or ", likePassword)));
     }
     return settings;
-  }
-
-  private static boolean isTrue(Settings bootstrap) {
-    return bootstrap.get("bootstrap", Values::bool).orElse(false);
   }
 
   /** Removes the variable of a password, which comes before the variable of its file. */

@@ -86,7 +86,8 @@ class InstallationFilesTest {
   }
 
   @Test
-  void leaveItToTheOperatorWhetherEmptyPodsFoundACluster(@TempDir Path directory) throws IOException {
+  void leaveItToTheOperatorWhetherEmptyPodsFoundACluster(@TempDir Path directory)
+      throws IOException {
     Map<String, String> variables = variablesOfAPod(directory);
     assertThat(bootstrapOf(variables)).isEmpty();
 

@@ -162,8 +162,8 @@ class DocumentedProceduresIT {
         requireAgreement(hint, first);
         start(a.set(first));
         String further = steps.next("properties").replace("bank-2", name);
-        b.remove("members", "existing").set(further);
-        c.remove("members", "existing").set(further).set("id=3\njoin-as=c:7001");
+        b.remove("members").set(further);
+        c.remove("members").set(further).set("id=3\njoin-as=c:7001");
         start(b, c);
         a.awaitReady();
         steps.expect(a.run(steps.next("sh")));

@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Member;
+import io.github.multipaxos.node.identity.FoundingPermit;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -44,7 +45,7 @@ final class ListenAddress {
         requireProtection(address, self, options);
       }
       return List.of(address);
-    } else if (isLoopback(self.host())) {
+    } else if (FoundingPermit.isLoopback(self)) {
       return List.of(new InetSocketAddress(self.host(), self.port()));
     } else if (options.tls().isPresent()) {
       return List.of(new InetSocketAddress(self.port()));
@@ -160,22 +161,5 @@ final class ListenAddress {
     return address.isUnresolved()
         ? new InetSocketAddress(address.getHostString(), port)
         : new InetSocketAddress(address.getAddress(), port);
-  }
-
-  /**
-   * Returns whether {@code host} is {@code localhost} or a literal loopback address. Does not
-   * resolve names, because this machine may resolve its own name to a different address than its
-   * peers do.
-   */
-  private static boolean isLoopback(String host) {
-    byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
-    if (literal == null) {
-      return host.equalsIgnoreCase("localhost");
-    }
-    try {
-      return InetAddress.getByAddress(literal).isLoopbackAddress();
-    } catch (UnknownHostException e) {
-      throw new IllegalArgumentException("not an IP address: " + host, e);
-    }
   }
 }
