@@ -34,6 +34,7 @@ class GuardsTest {
             "OpenSlot",
             "PrefixHashes",
             "RollingHash",
+            "SlotJump",
             "SnapshotReader",
             "Turn",
             "UserCode",

@@ -16,7 +16,7 @@ class QualifiedExportsTest {
       collection: log
       concurrent: host log testkit transport.netty
       failure: client codec replica tables.rocksdb
-      files: host log operations replica tables.rocksdb
+      files: host log operations replica spring tables.rocksdb
       logging: client codec commit coordination host log operations replica spring tables.rocksdb testkit transport.netty
       node.apply: testkit
       node.base: host log operations replica spring testkit

@@ -30,7 +30,9 @@ class HostFilesTest {
   @Test
   void letsOnlyTheOwnerReadNotesAndGroupsThatDoNotStart() throws IOException {
     List<String> names = List.of("host", "host/orders.group", "groups", ".retired");
-    try (TestHosts hosts = new VirtualHosts(root, 1).found("orders")) {
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      hosts.permitted.clear(); // The host is to create its directory itself.
+      hosts.start(1, "orders");
       Path data = hosts.data(1);
       assertPrivate(data, List.of("", "host", "host/orders.group", "groups", "groups/orders"));
       hosts.stop(1);

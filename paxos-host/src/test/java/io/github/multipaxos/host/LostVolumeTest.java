@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +53,7 @@ class LostVolumeTest {
   @Test
   void addsAGroupWithoutTheFileAlsoBeforeItsOtherGroupsStart() throws IOException {
     try (TestHosts hosts = new VirtualHosts(root, 1).found("a")) {
+      hosts.until(() -> Files.exists(hosts.data(1).resolve("host/founders")));
       hosts.start(1, "b");
 
       assertThat(hosts.plus(1, "b", 7)).isEqualTo(7);

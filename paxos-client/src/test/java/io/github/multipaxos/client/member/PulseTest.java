@@ -34,16 +34,16 @@ class PulseTest {
   }
 
   @Test
-  void showsNoClientTheCommandThatHasStoppedTheMember() throws IOException {
+  void showsNoClientTheErrorThatHasStoppedTheMember() throws IOException {
     try (PaxosNode<String, String> node =
         ClusterFixture.alone(PaxosNode.builder(new Throwing(), Codec.strings())).start()) {
       var unused = node.propose("card 4711", MINUTE);
       await().atMost(MINUTE).until(() -> node.status().failure().isPresent());
 
-      assertThat(node.status().failure().orElseThrow()).contains("card 4711");
+      assertThat(node.status().failure().orElseThrow()).contains("/ by zero");
       assertThat(new Pulse(node, ClientAddresses.NONE).whyNot())
           .hasMessageContaining("has stopped")
-          .hasMessageNotContaining("card 4711");
+          .hasMessageNotContaining("/ by zero");
     }
   }
 }

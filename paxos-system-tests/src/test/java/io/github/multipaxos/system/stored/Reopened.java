@@ -35,9 +35,6 @@ final class Reopened implements AutoCloseable {
       Settings.of(
           Map.of(
               "operation-timeout", "1m",
-              "tick", "5ms",
-              "heartbeat", "25ms",
-              "election-timeout", "250ms",
               "max-reconnect", "50ms",
               "segment-bytes", "256KiB"));
 

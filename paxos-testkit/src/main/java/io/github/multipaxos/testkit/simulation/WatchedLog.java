@@ -16,6 +16,7 @@ import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -220,6 +221,11 @@ final class WatchedLog implements DurableLog {
   @Override
   public Optional<String> absence() throws IOException {
     return log.absence();
+  }
+
+  @Override
+  public Optional<Path> foundingFile() {
+    return log.foundingFile();
   }
 
   @Override

@@ -37,7 +37,7 @@ class ClosedLogTest {
             .config(SLOW)
             .cluster("shop")
             .self(1)
-            .members("1=a:1")
+            .members("1=localhost:1")
             .log(FileLog.in(directory, SMALL))
             .transport(MemoryNetwork.threaded().newTransport())
             .start()) {

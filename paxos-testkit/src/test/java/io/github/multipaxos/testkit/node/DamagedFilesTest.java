@@ -3,7 +3,6 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.Members;
-import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ class DamagedFilesTest {
 
   @BeforeEach
   void begin() throws IOException {
-    Members members = DrivenCluster.members(3);
+    Members members = Members.parse("1=localhost:1,2=localhost:2,3=localhost:3");
     for (int id = 1; id <= 3; id++) {
       sites.add(new Site(world, members, id, directory(id)));
     }

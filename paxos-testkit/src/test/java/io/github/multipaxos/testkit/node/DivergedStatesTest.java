@@ -80,7 +80,7 @@ class DivergedStatesTest {
               id,
               PaxosNode.builder(total, Codec.longs())
                   .self(id)
-                  .members("1=memory:1,2=memory:2,3=memory:3")
+                  .members("1=localhost:1,2=localhost:2,3=localhost:3")
                   .log(
                       sites.newLog(
                           directory(id), FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))));

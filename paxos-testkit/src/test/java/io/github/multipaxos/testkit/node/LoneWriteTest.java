@@ -43,7 +43,7 @@ class LoneWriteTest {
         1,
         PaxosNode.builder(new Echo(), Codec.longs())
             .self(1)
-            .members("1=memory:1")
+            .members("1=localhost:1")
             .log(log)
             .config(config.build()));
   }

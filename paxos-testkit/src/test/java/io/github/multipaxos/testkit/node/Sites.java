@@ -33,9 +33,9 @@ final class Sites {
         new DiskDirectory(directory), options, threads, simulated.random()::nextLong);
   }
 
-  /** Starts a node that has all but its transport, at the address {@code memory:id}. */
+  /** Starts a node that has all but its transport, at the address {@code localhost:id}. */
   <C, R> PaxosNode<C, R> start(int id, PaxosNode.Builder<C, R> builder) throws IOException {
-    return start(new Member(NodeId.of(id), "memory", id), builder);
+    return start(new Member(NodeId.of(id), "localhost", id), builder);
   }
 
   <C, R> PaxosNode<C, R> start(Member self, PaxosNode.Builder<C, R> builder) throws IOException {

@@ -21,9 +21,11 @@ import io.github.multipaxos.testkit.simulation.engine.Site;
 import io.github.multipaxos.testkit.simulation.engine.TimelineThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -127,6 +129,12 @@ final class StoreNode {
   private final class ReplayedLog extends Decorator<DurableLog> {
     ReplayedLog(DurableLog log) {
       super(log);
+    }
+
+    /** No operator founds these clusters, whose members never lose all their disks. */
+    @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"}) // called by the proxy
+    public Optional<Path> foundingFile() {
+      return Optional.empty();
     }
 
     @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"}) // called by the proxy
