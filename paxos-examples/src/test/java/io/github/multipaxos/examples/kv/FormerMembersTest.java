@@ -29,7 +29,7 @@ class FormerMembersTest {
     try (var node =
         PaxosNode.builder(KvSessions.around(new KvStateMachine()), KvSessions.codec())
             .self(1)
-            .members("1=memory:1")
+            .members("1=localhost:1")
             .log(log)
             .transport(MemoryNetwork.threaded().newTransport())
             .start()) {
@@ -42,7 +42,7 @@ class FormerMembersTest {
                 () -> stored.complete(null));
         assertThat(stored).succeedsWithin(MAX_WAIT);
         if (id % 100 == 0) { // the lower ids now count as former members
-          assertThat(node.changeMembers(to -> to.addLearner(id, "memory:" + id)))
+          assertThat(node.changeMembers(to -> to.addLearner(id, "localhost:" + id)))
               .succeedsWithin(MAX_WAIT);
         }
       }

@@ -36,7 +36,7 @@ class FileJsonTest {
             PaxosNode.builder(new Total(), Codec.longs())
                 .cluster("shop")
                 .self(1)
-                .members("1=a:1")
+                .members("1=localhost:1")
                 .log(FileLog.in(data, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))
                 .transport(MemoryNetwork.threaded().newTransport())
                 .start();

@@ -93,7 +93,7 @@ class RestoreTest {
 
   @Test
   void continuesWithEverySessionAndNeverGivesItsIdToAnotherClient() throws IOException {
-    Adder old = start(MemoryNetwork.threaded(), "shop", 1, "1=a:1", false);
+    Adder old = start(MemoryNetwork.threaded(), "shop", 1, "1=localhost:1", false);
     SessionId before = old.open();
     old.add(before, 1, 5);
     old.add(before, 2, 6);
@@ -128,7 +128,7 @@ class RestoreTest {
 
   @Test
   void writesToAnEmptyMountPoint() throws IOException {
-    Adder old = start(MemoryNetwork.threaded(), "shop", 1, "1=a:1", false);
+    Adder old = start(MemoryNetwork.threaded(), "shop", 1, "1=localhost:1", false);
     old.apply(new SessionCommand.Plain<>(7L));
     Path volume = Files.createDirectories(directory.resolve("shop-2-2/lost+found")).getParent();
 
@@ -141,7 +141,7 @@ class RestoreTest {
 
   @Test
   void showsWhatABackupContainsAndWritesNothing() throws IOException {
-    Path file = backup(start(MemoryNetwork.threaded(), "shop", 1, "1=a:1", false));
+    Path file = backup(start(MemoryNetwork.threaded(), "shop", 1, "1=localhost:1", false));
 
     assertThat(terminal.run("restore", file)).isZero();
 
@@ -153,7 +153,7 @@ class RestoreTest {
 
   @Test
   void refusesWhatWouldMixClustersOrReplaceData() throws IOException {
-    Path file = backup(start(MemoryNetwork.threaded(), "shop", 1, "1=a:1", false));
+    Path file = backup(start(MemoryNetwork.threaded(), "shop", 1, "1=localhost:1", false));
     Path target = directory.resolve("new");
 
     assertThat(terminal.run("restore", file, "--to", target, "--cluster", "shop")).isEqualTo(64);

@@ -122,7 +122,7 @@ class SeeTheDataTest {
 
   private void alone(PaxosNode.Builder<?, ?> node) {
     node.self(1)
-        .members("1=a:1")
+        .members("1=localhost:1")
         .log(FileLog.in(data(), FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))
         .transport(MemoryNetwork.threaded().newTransport());
   }

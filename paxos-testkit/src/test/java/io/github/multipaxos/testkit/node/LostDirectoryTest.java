@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +35,7 @@ class LostDirectoryTest {
 
   @BeforeEach
   void begin() throws IOException {
-    members = DrivenCluster.members(3);
+    members = Members.parse("1=localhost:1,2=localhost:2,3=localhost:3");
     one = site(1, "one");
     two = site(2, "two");
     three = site(3, "three");
@@ -182,7 +181,7 @@ class LostDirectoryTest {
     }
     three.close();
     one.write("together");
-    String added = "4=memory:4,5=memory:5";
+    String added = "4=localhost:4,5=localhost:5";
     Members all = Members.parse(members + "," + added);
     for (int id = 4; id <= 5; id++) {
       Site joining = new Site(world, all, id, parent.resolve("added-" + id));

@@ -68,7 +68,7 @@ class StoreOnDiskTest {
     if (machine instanceof DiskState store) {
       builder.diskState(store);
     }
-    (id == 1 ? builder.self(1).members("1=memory:1") : builder.joinsAs(id, "memory:" + id))
+    (id == 1 ? builder.self(1).members("1=localhost:1") : builder.joinsAs(id, "localhost:" + id))
         .log(sites.newLog(log(id), FileLogOptions.DEFAULT.withSegmentBytes(64 << 10)))
         .config(PaxosConfig.builder().operationTimeout(Duration.ofMinutes(1)).build());
     PaxosNode<String, String> node = sites.start(id, builder);
@@ -303,7 +303,7 @@ class StoreOnDiskTest {
     PaxosNode<String, String> first = start(1, store(1, false));
     PaxosNode<String, String> second = start(2, store(2, false));
 
-    first.changeMembers(to -> to.addLearner(2, "memory:2")).join();
+    first.changeMembers(to -> to.addLearner(2, "localhost:2")).join();
     write(first, "a", "b");
     compact(first, second, 2);
     second.close();
@@ -324,7 +324,7 @@ class StoreOnDiskTest {
           public void endSlot(long slot, byte[] mark) {}
         };
     PaxosNode<String, String> second = start(2, losingWrites);
-    first.changeMembers(to -> to.addLearner(2, "memory:2")).join();
+    first.changeMembers(to -> to.addLearner(2, "localhost:2")).join();
     read(second, losingWrites);
     second.close();
     damage(2, "a", true);
