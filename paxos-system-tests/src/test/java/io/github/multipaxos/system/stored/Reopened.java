@@ -67,7 +67,6 @@ final class Reopened implements AutoCloseable {
   <C, R> PaxosNode.Builder<C, R> place(
       PaxosNode.Builder<C, R> node, String cluster, int id, Members members) {
     Settings settings = Settings.of(Map.of("data", path(cluster + "-" + id))).or(SETTINGS);
-    NettyOptions eager = NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build();
     return node.settings(settings)
         .cluster(cluster)
         .self(id)
@@ -75,7 +74,7 @@ final class Reopened implements AutoCloseable {
         .existing()
         .wallClock(clock)
         .log(FileLog.from(settings))
-        .transport(NettyTransport.create(eager));
+        .transport(NettyTransport.create(NettyOptions.defaults().with(settings)));
   }
 
   /** Restores a backup as the cluster {@code restored}, into the directory {@code to}. */
