@@ -79,8 +79,7 @@ final class TestMember implements AutoCloseable {
         .info("starts a member for a test or a training run directory={}", directory);
     return given.or(
         Settings.of(
-            Map.of(
-                "id", 1, "members", "1=test-member:1", "data", directory, "segment-bytes", "1m")));
+            Map.of("id", 1, "members", "1=localhost:1", "data", directory, "segment-bytes", "1m")));
   }
 
   static void isolate(PaxosNode.Builder<?, ?> node) {
