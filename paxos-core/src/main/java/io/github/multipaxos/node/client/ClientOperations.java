@@ -66,7 +66,7 @@ public final class ClientOperations<C, R> {
   private final ProposalQueue<R> queue;
   private final ProposalScreen<R> screen;
   private final Supplier<SortedSet<NodeId>> awaited;
-  private final Supplier<Optional<String>> unfounded;
+  private final BooleanSupplier isUnfounded;
   private final BooleanSupplier isFounding;
   private final UserCode userCode;
   private final EndListener proposalEnds;
@@ -82,7 +82,7 @@ public final class ClientOperations<C, R> {
    *
    * @param awaited returns the members that must still {@linkplain VotingAdmission confirm} this
    *     node's data directory before it may vote
-   * @param unfounded returns why this node founds no cluster (rule N16)
+   * @param isUnfounded returns whether this node waits for a permit to found a cluster (rule N16)
    * @param isFounding returns whether operations wait for the upgrade of a new cluster (rule M12)
    */
   public ClientOperations(
@@ -94,14 +94,14 @@ public final class ClientOperations<C, R> {
       UserCode userCode,
       Stopwatch stopwatch,
       Supplier<SortedSet<NodeId>> awaited,
-      Supplier<Optional<String>> unfounded,
+      BooleanSupplier isUnfounded,
       BooleanSupplier isFounding) {
     this.codec = settings.codec();
     this.isWitness = settings.isWitness();
     this.self = self;
     this.config = settings.config();
     this.awaited = awaited;
-    this.unfounded = unfounded;
+    this.isUnfounded = isUnfounded;
     this.isFounding = isFounding;
     this.userCode = userCode;
     this.proposalEnds = stopwatch::proposalEnds;
@@ -389,7 +389,10 @@ public final class ClientOperations<C, R> {
    * directory (rule N4); until then, the advice lists the members that have not done so.
    */
   private String timeoutAdvice() {
-    String problem = unfounded.get().map(it -> "this node " + it).orElseGet(memberStatus::problem);
+    if (isUnfounded.getAsBoolean()) {
+      return "this node has no data, and waits for an operator; its status says what to do";
+    }
+    String problem = memberStatus.problem();
     if (!problem.isEmpty()) {
       return problem;
     }

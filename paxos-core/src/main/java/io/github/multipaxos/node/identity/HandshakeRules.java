@@ -338,8 +338,7 @@ public final class HandshakeRules {
         + " than the one at this address (incarnation "
         + Long.toHexString(self.incarnation())
         + "); if this is another cluster with the same name, check the addresses in the member"
-        + " lists, otherwise node "
-        + self.node()
-        + " runs on the wrong data directory, and needs its own. If that is lost, replace the member by one with a new id";
+        + " lists. Otherwise one of the two nodes runs on the wrong data directory, usually one without data, and needs"
+        + " its own. If that is lost, replace the member by one with a new id";
   }
 }

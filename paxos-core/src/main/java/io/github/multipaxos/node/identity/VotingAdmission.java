@@ -133,7 +133,7 @@ public final class VotingAdmission {
     memory.admit(
         () -> {
           publish();
-          LOG.info("new data directory confirmed by every other member, this node votes now");
+          LOG.info("new data directory confirmed by every other member");
           whenAdmitted.run();
         });
   }

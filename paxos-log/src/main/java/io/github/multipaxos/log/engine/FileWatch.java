@@ -54,7 +54,7 @@ final class FileWatch {
               + " has lost its file "
               + file.name()
               + ": that file or the directory was deleted, moved or replaced while the node was"
-              + " running. If it was moved, move it back and restart the node. Otherwise leave this"
+              + " running. If the node's own directory is intact, put or mount it there, and restart the node. Otherwise leave this"
               + " node stopped and replace it by a new member, because a copy may lack its latest votes");
     }
   }

@@ -87,7 +87,7 @@ class FileCommandsTest {
       throws IOException {
     return Nodes.in(data, 1)
         .self(id)
-        .members("1=a:1,2=b:1")
+        .members("1=localhost:1,2=localhost:2")
         .transport(network.newTransport())
         .start();
   }

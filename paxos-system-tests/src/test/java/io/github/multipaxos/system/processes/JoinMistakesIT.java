@@ -60,7 +60,7 @@ class JoinMistakesIT {
       }
 
       assertValue(first, "first");
-      assertThat(started).allMatch(it -> it.logged("this node votes now") == 0);
+      assertThat(started).allMatch(it -> it.logged("confirmed by every other member") == 0);
     }
   }
 

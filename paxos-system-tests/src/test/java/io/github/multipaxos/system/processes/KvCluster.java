@@ -186,7 +186,8 @@ final class KvCluster implements AutoCloseable {
           .until(
               () ->
                   nodes.size() == 1
-                      || nodes.stream().allMatch(it -> it.logged("this node votes now") > 0));
+                      || nodes.stream()
+                          .allMatch(it -> it.logged("confirmed by every other member") > 0));
       return this;
     } catch (RuntimeException | Error e) {
       close();
