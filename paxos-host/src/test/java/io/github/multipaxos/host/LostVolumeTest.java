@@ -75,6 +75,38 @@ class LostVolumeTest {
   }
 
   @Test
+  void asksForTheFileForANewGroupIfAllOthersAreOnOtherDisks() throws IOException {
+    String disk = "groups.main.data=" + root.resolve("disk");
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      hosts.found("main", disk).start(1, "main a", disk);
+      hosts.driver.advance(Duration.ofSeconds(20));
+      assertThat(hosts.node(1, "a").details().health().reasons())
+          .anyMatch(it -> it.contains("for a new cluster or group, create the empty file"));
+
+      hosts.permit(1);
+
+      assertThat(hosts.plus(1, "a", 7)).isEqualTo(7);
+    }
+  }
+
+  @Test
+  void asksForNoFileOnceItsOldClusterHasStoppedIt() throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      hosts.found("main").start(2, "main");
+      hosts.change(1, to -> to.add(2, hosts.address(2)));
+      hosts.lose(1, "");
+
+      PaxosHost lost = hosts.start(1, "main");
+      hosts.until(() -> lost.failure().isPresent());
+
+      assertThat(hosts.node(1, "main").details().health().reasons())
+          .singleElement()
+          .asString()
+          .contains("must not found a second cluster");
+    }
+  }
+
+  @Test
   void takesNoLogOnAnotherDiskForItsVolume() throws IOException {
     String disk = "groups.main.data=" + root.resolve("disk");
     try (TestHosts hosts = new VirtualHosts(root, 1)) {

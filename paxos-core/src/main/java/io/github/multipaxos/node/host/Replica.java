@@ -156,7 +156,10 @@ final class Replica<C, R> implements StepLoop.Steps {
             guest.isInFleet(),
             guest
                 .permit()
-                .or(() -> log.foundingFile().map(it -> new FoundingPermit(it, () -> false))),
+                .or(
+                    () ->
+                        log.foundingFile()
+                            .map(it -> new FoundingPermit(it, "cluster", () -> false))),
             identity,
             found.position()::get,
             failStop,

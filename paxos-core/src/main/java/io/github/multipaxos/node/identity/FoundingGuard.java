@@ -191,7 +191,7 @@ public final class FoundingGuard {
 
   /** Returns what the operator must do before a cluster is founded. Called by any thread. */
   public Optional<String> obstacle() {
-    return obstacle;
+    return failStop.hasFailed() ? Optional.empty() : obstacle;
   }
 
   /** Returns whether the settings alone would let the node found a cluster on an empty log. */

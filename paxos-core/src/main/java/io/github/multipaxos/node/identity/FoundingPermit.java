@@ -22,6 +22,7 @@ public final class FoundingPermit {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private final Path file;
+  private final String subject;
   private final BooleanSupplier isWaived;
   private boolean isTaken;
   private Optional<String> failure = Optional.empty();
@@ -29,10 +30,12 @@ public final class FoundingPermit {
   /**
    * Creates the permit that a file gives.
    *
+   * @param subject what it lets the member found, such as {@code cluster}
    * @param isWaived whether other data beside the file shows that its volume has not been lost
    */
-  public FoundingPermit(Path file, BooleanSupplier isWaived) {
+  public FoundingPermit(Path file, String subject, BooleanSupplier isWaived) {
     this.file = file.toAbsolutePath();
+    this.subject = subject;
     this.isWaived = isWaived;
   }
 
@@ -61,9 +64,9 @@ public final class FoundingPermit {
     }
     return Optional.of(
         ("%s holds no data. If the cluster has run before, check the path and that the volume is"
-                + " mounted, and restart this member. Only for a new cluster, create the empty file"
+                + " mounted, and restart this member. Only for a new %s, create the empty file"
                 + " %s on one of its first members")
-            .formatted(file.getParent(), file));
+            .formatted(file.getParent(), subject, file));
   }
 
   /** Deletes the file if it exists. Returns whether this process may found a cluster. */

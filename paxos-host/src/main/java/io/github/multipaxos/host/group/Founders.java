@@ -59,16 +59,18 @@ public final class Founders {
     this.stored = stored;
     this.awaitsChange = awaitsChange;
     Path file = FileLog.in(options.data()).foundingFile().orElseThrow();
-    this.permit = new FoundingPermit(file, () -> hasDataOnVolume(replicas, stored));
+    // Groups on other disks may have data although this directory has none.
+    String subject = options.otherDisks().isEmpty() ? "cluster" : "cluster or group";
+    this.permit = new FoundingPermit(file, subject, () -> hasDataOnVolume(replicas, stored));
   }
 
-  /** A log on another disk does not show that the host's own data directory is mounted. */
   private static boolean hasDataOnVolume(Replicas replicas, StoredGroups stored) {
     return stored.hadDataOnVolume()
         || replicas.all().entrySet().stream()
             .anyMatch(
                 it ->
-                    stored.isOnVolume(it.getKey()) && !HostedGroup.isEmpty(it.getValue().status()));
+                    stored.isOnVolume(it.getKey())
+                        && !HostedGroup.isEmpty(it.getValue().status()));
   }
 
   /** Returns the host's permit to found groups, which a host with data needs no file for. */
