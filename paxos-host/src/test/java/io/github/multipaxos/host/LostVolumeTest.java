@@ -75,6 +75,20 @@ class LostVolumeTest {
   }
 
   @Test
+  void foundsNothingBecauseOfAGroupThatNeedsNoFile() throws IOException {
+    String local = "groups.a.members=1=localhost:7001";
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      hosts.found("main a", local).lose(1, "");
+
+      for (int start = 0; start < 2; start++) { // The first start founds the local group.
+        hosts.start(1, "a main", local);
+        hosts.driver.advance(Duration.ofSeconds(20));
+        assertWaitsForTheFile(hosts, 1, "main");
+      }
+    }
+  }
+
+  @Test
   void asksForTheFileForANewGroupIfAllOthersAreOnOtherDisks() throws IOException {
     String disk = "groups.main.data=" + root.resolve("disk");
     try (VirtualHosts hosts = new VirtualHosts(root, 1)) {

@@ -69,7 +69,7 @@ public final class Founders {
         || replicas.all().entrySet().stream()
             .anyMatch(
                 it ->
-                    stored.isOnVolume(it.getKey())
+                    stored.provesVolume(it.getKey())
                         && !HostedGroup.isEmpty(it.getValue().status()));
   }
 

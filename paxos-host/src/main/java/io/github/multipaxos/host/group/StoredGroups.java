@@ -7,6 +7,7 @@ import io.github.multipaxos.host.options.HostOptions;
 import io.github.multipaxos.host.options.ReplicaIds;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.log.tool.StoredReplica;
+import io.github.multipaxos.node.identity.FoundingPermit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public final class StoredGroups {
     hadData =
         options.fleet().isEmpty()
             && known().stream().anyMatch(it -> !options.hasOwnMembers(it) && hasData(it));
-    hadDataOnVolume = known().stream().anyMatch(it -> isOnVolume(it) && hasData(it));
+    hadDataOnVolume = known().stream().anyMatch(it -> provesVolume(it) && hasData(it));
     // A restored group may have been moved to another disk before its first start.
     hadRestoredGroup =
         Stream.concat(known().stream().map(options::directoryOf), options.otherDisks().stream())
@@ -60,9 +61,17 @@ public final class StoredGroups {
     }
   }
 
-  /** Returns whether the directory of a group lies in the host's own data directory. */
-  boolean isOnVolume(String group) {
-    return options.directoryOf(group).equals(options.usualDirectoryOf(group));
+  /**
+   * Returns whether content in a group shows that the host's own data directory is mounted. It does
+   * not if the group is on another disk, or can be founded without a permit (rule N16).
+   */
+  boolean provesVolume(String group) {
+    boolean isLocal =
+        options
+            .firstMembersOf(group)
+            .filter(it -> it.all().stream().allMatch(FoundingPermit::isLoopback))
+            .isPresent();
+    return !isLocal && options.directoryOf(group).equals(options.usualDirectoryOf(group));
   }
 
   /** Returns whether such a group had content when the host started. */
