@@ -15,7 +15,7 @@ import java.util.Set;
  * used them. Session ids and fencing tokens are derived from slots. The jump is a snapshot that has
  * the state of one slot under the number of a much later one. {@code paxos restore} writes it from
  * the backup. After {@code paxos recover} and {@code migrate} only the application can apply the
- * log, so the first member writes it before it campaigns.
+ * log, so the first member writes it before it campaigns (rule L20).
  *
  * <p>The slots continue at the current time, in microseconds since 1970. No cluster sustains a
  * million slots per second, so that is above every slot of the old cluster, however long it went

@@ -225,7 +225,7 @@ public sealed interface Event {
 
   /**
    * The only member of a recovered cluster has stored its state under a later slot, and has not
-   * campaigned yet. The snapshot is installed like one of a peer (rule L7).
+   * campaigned yet. The snapshot is installed like one of a peer (rules L7 and L20).
    *
    * @param snapshot the snapshot, which is durable
    */
