@@ -15,8 +15,10 @@ import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.session.SessionReply;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,6 +150,23 @@ class RecoveredSlotsTest {
 
     assertThat(draw(added, session, 1, 1)).isEqualTo(token);
     assertThat(added.status().snapshotSlot()).isEqualTo(jumped);
+  }
+
+  @Test
+  void jumpsAgainIfOnlyTheSnapshotOfItsJumpSurvives() throws IOException {
+    var first = startSurvivor();
+    SessionId lostAgain = Stream.generate(() -> open(first)).limit(5).toList().get(4);
+    hosts.stop(3);
+    try (var segments = Files.newDirectoryStream(hosts.data(3), "*.log")) {
+      for (Path segment : segments) {
+        Files.delete(segment);
+      }
+    }
+    Operator.paxos(hosts, 0, RECOVER.replace("shop-2", "shop-3"));
+
+    var node = start(3, "cluster=shop-3", "members=3=" + hosts.address(3), "existing=true");
+
+    assertThat(open(node)).isGreaterThan(lostAgain);
   }
 
   @Test

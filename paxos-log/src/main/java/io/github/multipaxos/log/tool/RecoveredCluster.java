@@ -63,7 +63,13 @@ public record RecoveredCluster(SurvivingHistory history, Consumer<String> progre
     // A history without a snapshot says nothing else about the kind of its state machine (rule
     // N15).
     history.base().fact(RecordedKind.FACT).ifPresent(it -> log.facts().put(RecordedKind.FACT, it));
-    return new NewCluster.HistoryEnd(history.throughSlot(), history.members(), history.nextEpoch());
+    long last = history.throughSlot();
+    // A stop sign right after the snapshot of an earlier jump would pass for that of a restore,
+    // which needs no further jump (rule L20).
+    if (last > 0 && last == snapshotSource().snapshotSlot()) {
+      log.append(List.of(new LogRecord.Learnt(++last, Decree.Noop.INSTANCE)), () -> {});
+    }
+    return new NewCluster.HistoryEnd(last, history.members(), history.nextEpoch());
   }
 
   /** Stores the snapshot of the history, and passes the records after it to {@code log}. */

@@ -284,7 +284,7 @@ class RecoverCommandTest {
 
     RecoveredState state = open(directory.resolve("new"), new ArrayList<>());
     assertThat(state.snapshotSlot()).isEqualTo(4);
-    assertThat(state.chosenThrough()).isEqualTo(5);
+    assertThat(state.chosenThrough()).as("a no-op and the stop sign follow").isEqualTo(6);
   }
 
   /** Only a snapshot records that a command was skipped, and a witness may have none. */
