@@ -98,6 +98,7 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
       try {
         data.writeInt(taken);
         data.write(padding);
+        data.flush(); // otherwise only a large snapshot would meet the faults of the disk
         inner.writeTo(data);
       } catch (IOException | RuntimeException | Error e) {
         if (!target.hasFailed) {

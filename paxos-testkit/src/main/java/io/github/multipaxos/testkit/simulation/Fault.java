@@ -42,7 +42,10 @@ public enum Fault {
   SLOW_DISK,
   /** A disk does not respond for up to a minute. */
   DISK_STALL,
-  /** A write, a sync or a slow restore fails, and the node must stop. */
+  /**
+   * A write, a sync or a slow restore fails, and the node must stop. If the write is one of a
+   * snapshot, the node must discard that instead.
+   */
   DISK_FAILURE,
   /** A bit of a snapshot flips while its node is down; on a minority of the nodes only. */
   SNAPSHOT_ROT,

@@ -185,7 +185,7 @@ final class WatchedLog implements DurableLog {
 
   @Override
   public SnapshotStore snapshots() {
-    return new WatchedSnapshots(log.snapshots(), isReadable, world.coverage()).proxy();
+    return new WatchedSnapshots(log.snapshots(), isReadable, world, node).proxy();
   }
 
   @Override
