@@ -160,6 +160,7 @@ final class Replica<C, R> implements StepLoop.Steps {
                     () ->
                         log.foundingFile()
                             .map(it -> new FoundingPermit(it, "cluster", () -> false))),
+            this::isConnectedToAll,
             identity,
             found.position()::get,
             failStop,
@@ -185,6 +186,10 @@ final class Replica<C, R> implements StepLoop.Steps {
     stepper = group.stepper();
     stepper.everyTick(this::updateLinks);
     level = new GroupLevel(stepper, group::put, guest::foundingLevel);
+  }
+
+  private boolean isConnectedToAll() {
+    return group.statusView().absent().isEmpty();
   }
 
   private void deliver(Event event) {

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -52,6 +53,7 @@ public final class FoundingGuard {
   private final Duration redialTime;
   private final Optional<FoundingPermit> permit;
   private final boolean needsPermit;
+  private final BooleanSupplier areAllHere;
   private final SortedSet<NodeId> firstMembers;
   private final PeerMemory notes;
   private final Supplier<LogPosition> position;
@@ -72,12 +74,14 @@ public final class FoundingGuard {
    *
    * @param awaitsHost whether a first member with an empty log votes only after {@link #release}
    * @param permit empty if the log offers no way to give one
+   * @param areAllConnected whether the node is connected to all other members
    */
   public FoundingGuard(
       NodeSettings<?, ?> settings,
       boolean awaitsHost,
       boolean isInFleet,
       Optional<FoundingPermit> permit,
+      BooleanSupplier areAllConnected,
       Identity self,
       Supplier<LogPosition> position,
       FailStop failStop,
@@ -92,6 +96,7 @@ public final class FoundingGuard {
     this.inbox = inbox;
     this.isInFleet = isInFleet;
     this.permit = permit;
+    this.areAllHere = awaitsHost ? () -> true : areAllConnected; // a host has asked them all (F3)
     this.needsPermit =
         permit.isPresent()
             && !settings.isDevelopment()
@@ -165,9 +170,12 @@ public final class FoundingGuard {
     }
   }
 
-  /** The file stays until the node needs nothing else, so that it survives an earlier restart. */
+  /**
+   * The file stays until the node needs nothing else, so that it survives an earlier restart. A
+   * member that has confirmed this directory and is now missing may be back on its real volume.
+   */
   private synchronized void checkPermit() {
-    boolean isDue = isAdmissionDue && !isHeld && !isListening();
+    boolean isDue = isAdmissionDue && !isHeld && !isListening() && areAllHere.getAsBoolean();
     if (!isUnused() || (isDue && permit.orElseThrow().take())) {
       stopAwaitingPermit();
     } else if (awaitsPermit) {
@@ -185,8 +193,16 @@ public final class FoundingGuard {
   }
 
   private void noteObstacle() {
+    boolean lacksOthers = isAdmissionDue && !areAllHere.getAsBoolean();
     obstacle =
-        permit.flatMap(FoundingPermit::whyMissing).map(it -> "waits to found the cluster: " + it);
+        permit
+            .flatMap(FoundingPermit::whyMissing)
+            .or(
+                () ->
+                    lacksOthers
+                        ? Optional.of("all its members must be connected")
+                        : Optional.empty())
+            .map(it -> "waits to found the cluster: " + it);
   }
 
   /** Returns what the operator must do before a cluster is founded. Called by any thread. */

@@ -8,6 +8,8 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -20,6 +22,9 @@ import org.slf4j.Logger;
 public final class FoundingPermit {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  /** An older file may have been left under a mount point, or have come with an image. */
+  private static final Duration VALIDITY = Duration.ofHours(1);
 
   private final Path file;
   private final String subject;
@@ -59,22 +64,34 @@ public final class FoundingPermit {
   public synchronized Optional<String> whyMissing() {
     if (isTaken || isWaived.getAsBoolean()) {
       return Optional.empty();
-    } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+    } else if (isRecent()) {
       return failure;
     }
     return Optional.of(
-        ("%s holds no data. If the cluster has run before, check the path and that the volume is"
-                + " mounted, and restart this member. Only for a new %s, create the empty file"
-                + " %s on one of its first members")
+        ("%s holds no data. If the cluster has run before, stop this member, and check the path and"
+                + " that the volume is mounted; if all data is lost, see 'paxos restore --help'. Only"
+                + " for a new %s, create the empty file %s on one member, where it counts for an hour")
             .formatted(file.getParent(), subject, file));
+  }
+
+  private boolean isRecent() {
+    try {
+      Instant created = Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS).toInstant();
+      return Duration.between(created, Instant.now()).abs().compareTo(VALIDITY) < 0;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Deletes the file if it exists. Returns whether this process may found a cluster. */
   public synchronized boolean take() {
     try {
-      if (Files.deleteIfExists(file)) {
-        isTaken = true;
-        LOG.info("has deleted the permission to found a cluster file={}", file);
+      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+        boolean isRecent = isRecent();
+        Files.delete(file);
+        isTaken |= isRecent;
+        LOG.info(
+            "has deleted the permission to found a cluster file={} expired={}", file, !isRecent);
       }
       failure = Optional.empty();
     } catch (IOException e) {

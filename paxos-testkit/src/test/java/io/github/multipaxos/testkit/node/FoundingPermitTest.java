@@ -21,6 +21,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -130,7 +132,7 @@ class FoundingPermitTest {
     ids.forEach(this::start);
     assertAllWait();
     assertThatThrownBy(() -> cluster.node(1).propose(1L).join())
-        .hasMessageContaining(file(1).toString());
+        .hasMessageContaining("waits for an operator");
 
     Files.createFile(file(founder));
 
@@ -193,14 +195,46 @@ class FoundingPermitTest {
     prepare(3);
     ids.forEach(this::start);
     assertAllWait();
-    cluster.kill(3);
     Files.createFile(file(1));
+    cluster.driver().await(() -> !Files.exists(file(1)));
+    cluster.kill(3);
     add(1, 100);
     cluster.kill(1);
 
     start(3);
 
     assertThat(add(3, 0)).isEqualTo(100);
+  }
+
+  @Test
+  void foundsNothingBesideAMemberThatHasItsVolumeAgain() throws IOException {
+    found(3);
+    List<MemoryDisk> volumes = ids.stream().map(id -> mount(id, new MemoryDisk())).toList();
+    ids.forEach(this::start);
+    assertAllWait();
+    mount(1, volumes.get(0));
+    start(1);
+    cluster.advance(ofSeconds(20));
+
+    Files.createFile(file(2));
+    cluster.advance(ofMinutes(1));
+
+    assertThat(cluster.node(2).status().chosenSlot()).isZero();
+    assertThat(health(2).reasons())
+        .anyMatch(it -> it.contains("all its members must be connected"));
+  }
+
+  @Test
+  void takesNoFileThatIsOlderThanAnHour() throws IOException {
+    prepare(3);
+    Instant earlier = Instant.now().minus(ofMinutes(61));
+    Files.setLastModifiedTime(Files.createFile(file(1)), FileTime.from(earlier));
+
+    ids.forEach(this::start);
+
+    assertAllWait();
+    Files.writeString(file(1), "");
+    assertThat(add(1, 5)).isEqualTo(5);
   }
 
   @Test
