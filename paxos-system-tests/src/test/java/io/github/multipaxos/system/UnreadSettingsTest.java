@@ -166,6 +166,18 @@ class UnreadSettingsTest {
   }
 
   @Test
+  void aClientPortDoesNotOpenWithoutThePasswordThatItsReplicaHasOnlyChecked() throws IOException {
+    Settings settings =
+        member(Map.of("serve.listen", "127.0.0.1:" + status, "serve.password", PASSWORD));
+    try (var replica = Replica.startWithoutServing(new ReplicaPortsTest.Sum(), settings)) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(ClientServer.builder(replica.endpoint()).port(0)::start)
+          .withMessageContaining("the port for clients has not read it");
+      replica.serve(port -> {});
+    }
+  }
+
+  @Test
   void aClientPortDoesNotOpenWithoutThePasswordOfItsHost() throws IOException {
     Settings settings = member(Map.of("serve.password", PASSWORD));
     try (PaxosHost host = PaxosHost.builder().settings(settings).start();

@@ -78,7 +78,8 @@ public final class ClientServer implements AutoCloseable {
    * @throws IllegalArgumentException if a value is invalid
    */
   public static void check(Settings settings) throws IOException {
-    new Builder<>(null).settings(settings).checkSizes();
+    // The settings stay unread, because the builder of the real port must still get them.
+    new Builder<>(null).settings(settings.unread().or(settings)).checkSizes();
   }
 
   /** Returns the address on which the server listens. */
