@@ -58,6 +58,8 @@ final class PropertyScan {
   /** The keys that a source of higher precedence has set. */
   private final Set<String> taken = new HashSet<>();
 
+  private boolean hasPasswordOfCommand;
+
   private PropertyScan(
       ConfigurableEnvironment environment, Predicate<String> isWanted, Consumer<String> warnings) {
     this.warnings = warnings;
@@ -83,6 +85,13 @@ final class PropertyScan {
     }
     for (Prefixed each : scan.prefixed) {
       each.requireHarmless(none, settings);
+    }
+    if (scan.hasPasswordOfCommand
+        && settings.has("serve.listen")
+        && settings.givenKeys().stream().noneMatch(it -> it.matches("(serve\\.)?password.*"))) {
+      throw new IllegalArgumentException(
+          "clients would need no password, because an application reads PAXOS_SERVE_PASSWORD, not"
+              + " PAXOS_PASSWORD; rename that variable, or unset it");
     }
     return settings;
   }
@@ -150,6 +159,7 @@ final class PropertyScan {
   /** Returns whether a variable is merely inherited, and so must not hide a property either. */
   private boolean isPassedOver(String name, PropertySource<?> source) {
     if (name.equals("PAXOS_PASSWORD")) {
+      hasPasswordOfCommand = true;
       warnings.accept(
           name
               + " is left to the command paxos; an application takes PAXOS_SERVE_PASSWORD or PAXOS_CLIENT_PASSWORD");

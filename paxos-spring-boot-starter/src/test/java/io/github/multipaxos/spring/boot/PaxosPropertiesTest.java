@@ -1,6 +1,7 @@
 package io.github.multipaxos.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -218,12 +219,20 @@ class PaxosPropertiesTest {
   void passesOverThePasswordOfTheCommandAndAnEmptyBootstrap() throws IOException {
     Settings settings =
         read(
-                "paxos: {serve.listen: 'a:1', bootstrap: false}",
+                "paxos: {serve.listen: 'a:1', serve.password: own, bootstrap: false}",
                 Map.of("PAXOS_PASSWORD", "other", "PAXOS_BOOTSTRAP", ""))
             .settings();
 
-    assertThat(settings.givenKeys()).containsExactly("bootstrap", "serve.listen");
+    assertThat(settings.givenKeys()).containsExactly("bootstrap", "serve.listen", "serve.password");
     assertThat(warnings).hasSize(2);
+  }
+
+  @Test
+  void refusesThePasswordOfTheCommandBesideAClientPortWithoutOne() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read("paxos.serve.listen: 'a:1'", Map.of("PAXOS_PASSWORD", "other")))
+        .withMessageContainingAll("PAXOS_PASSWORD", "PAXOS_SERVE_PASSWORD")
+        .withMessageNotContaining("other");
   }
 
   @Test
