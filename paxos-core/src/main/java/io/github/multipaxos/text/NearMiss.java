@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A variable or a line that is ignored, although it was probably meant as a setting. Earlier
- * releases started with it, so it gets a warning and no refusal. The warning never shows a value.
+ * A variable or a line that is ignored, although it was probably meant as a setting. It gets a
+ * warning that never shows a value. A line with a password or a setting of TLS is refused.
  */
 final class NearMiss {
 
