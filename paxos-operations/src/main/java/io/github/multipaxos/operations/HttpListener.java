@@ -77,6 +77,7 @@ final class HttpListener implements AutoCloseable {
     WaitingClients encryptedCallers = new WaitingClients(MAX_IDLE_CALLERS, limit);
     WaitingClients slow = new WaitingClients(MAX_SLOW, limit);
     WaitingClients slowCallers = new WaitingClients(MAX_SLOW, limit);
+    boolean hadValues = FastThreadLocal.size() > 0; // They may be the application's.
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loop)
@@ -105,7 +106,9 @@ final class HttpListener implements AutoCloseable {
                 })
             .bind(address)
             .awaitUninterruptibly();
-    FastThreadLocal.destroy(); // or the calling thread would keep the class loader of Netty
+    if (!hadValues) {
+      FastThreadLocal.destroy(); // or the calling thread would keep the class loader of Netty
+    }
     socket = bound.channel();
     channels.add(socket);
     if (!bound.isSuccess()) {

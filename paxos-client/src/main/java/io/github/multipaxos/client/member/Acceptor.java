@@ -7,6 +7,7 @@ import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.port.PortCertificates;
+import io.github.multipaxos.transport.netty.loop.CallingThread;
 import io.github.multipaxos.transport.netty.tls.BoundedSslHandler;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -18,7 +19,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.FastThreadLocal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -172,6 +172,7 @@ final class Acceptor {
 
   InetSocketAddress listen(InetSocketAddress address) throws IOException {
     EventLoop loop = pulseLoop;
+    CallingThread caller = new CallingThread();
     ChannelFuture bound =
         new Bootstrap()
             .group(loop)
@@ -181,7 +182,7 @@ final class Acceptor {
             .handler(new Arrivals())
             .bind(address)
             .awaitUninterruptibly();
-    FastThreadLocal.destroy(); // or the calling thread would keep the class loader of Netty
+    caller.clear();
     if (!bound.isSuccess()) {
       close();
       throw new IOException(

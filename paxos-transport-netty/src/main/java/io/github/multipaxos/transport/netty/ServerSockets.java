@@ -2,12 +2,12 @@ package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.transport.netty.loop.CallingThread;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
-import io.netty.util.concurrent.FastThreadLocal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -57,6 +57,7 @@ final class ServerSockets {
       RateLimitedLog log,
       Consumer<ChannelPipeline> accepted)
       throws IOException {
+    CallingThread caller = new CallingThread();
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops.loop(), loops.loop())
@@ -68,6 +69,7 @@ final class ServerSockets {
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
+      caller.clear();
       throw new IOException(
           "cannot listen on "
               + address
@@ -81,7 +83,7 @@ final class ServerSockets {
     }
     Channel server = bound.channel();
     server.pipeline().addLast(new AcceptErrors(self, log));
-    FastThreadLocal.destroy(); // or the calling thread would keep the class loader of Netty
+    caller.clear();
     LOG.info("listening node={} address={}", self, server.localAddress());
     return server;
   }

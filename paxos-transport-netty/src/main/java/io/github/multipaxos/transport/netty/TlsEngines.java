@@ -1,5 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
+import io.github.multipaxos.transport.netty.loop.CallingThread;
 import io.github.multipaxos.transport.netty.tls.Credentials;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingCredentials;
@@ -58,10 +59,12 @@ abstract class TlsEngines {
     private record Contexts(Credentials credentials, SslContext client, SslContext server) {
 
       static Contexts of(Credentials credentials) throws SSLException {
-        return new Contexts(
-            credentials,
-            credentials.client().protocols(PROTOCOL).build(),
-            credentials.server().protocols(PROTOCOL).clientAuth(ClientAuth.REQUIRE).build());
+        CallingThread caller = new CallingThread();
+        SslContext client = credentials.client().protocols(PROTOCOL).build();
+        SslContext server =
+            credentials.server().protocols(PROTOCOL).clientAuth(ClientAuth.REQUIRE).build();
+        caller.clear();
+        return new Contexts(credentials, client, server);
       }
     }
 
