@@ -60,8 +60,7 @@ final class ClientPort {
     Member self = options.self();
     String host = isEncrypted || options.trustsClients() ? "0.0.0.0" : "127.0.0.1";
     isBesideMembers =
-        ofNode.isEmpty()
-            && !isEncrypted
+        !isEncrypted
             && options.trustsClients()
             && !isLoopback(self)
             && !settings.has("bind")

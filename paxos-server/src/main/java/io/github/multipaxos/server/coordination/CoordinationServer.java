@@ -51,7 +51,7 @@ public final class CoordinationServer implements Callable<Integer> {
           Flag.of(
               "--bind ADDRESS",
               "bind",
-              "The address to listen on for clients. Default: with --trusted-network and no TLS, the address on which it listens for the other members. Otherwise the loopback interface, or all interfaces if the address in --members is no loopback address and clients use TLS or are trusted."),
+              "The address to listen on for clients. Default: all interfaces if clients use TLS, unless the address in --members is a loopback address. Otherwise with --trusted-network the address in --listen or --members, and without it the loopback interface."),
           Flag.of(
               "--advertise ADDRESSES",
               "serve.addresses",

@@ -462,10 +462,13 @@ class CoordinationServerTest {
         .withMessageContaining(variable);
   }
 
-  @Test
-  void servesPlainTextOnlyInTheNetworkOfItsMembers() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void servesPlainTextOnlyInTheNetworkOfItsMembers(boolean haveMembersTls) throws Exception {
+    String tls = haveMembersTls ? options("--tls", issue("node", authority("members"))) + " " : "";
     String line =
-        "--id=1 --segment-size=1MiB --trusted-network --port=0 --listen=127.0.0.2 --members=1=a:%s --data=%s";
+        tls
+            + "--id=1 --segment-size=1MiB --trusted-network --port=0 --listen=127.0.0.2 --members=1=a:%s --data=%s/data";
     int port = start(Map.of(), line.formatted(Loopback.freePort(), directory).split(" ", 0)).port();
 
     new Socket("127.0.0.2", port).close();
