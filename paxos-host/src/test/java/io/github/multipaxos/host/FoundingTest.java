@@ -10,6 +10,7 @@ import io.github.multipaxos.node.base.Stop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,27 @@ class FoundingTest {
       assertThat(hosts.node(1, "new").warnings()).isEmpty();
       hosts.start(4, "new " + old);
       assertThat(hosts.plus(4, "new", 1)).isEqualTo(6);
+    }
+  }
+
+  @Test
+  void leavesNoFileForALaterStartOnceAnotherHostHasShownItsData() throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
+      hosts.found("a");
+      hosts.lose(1, "");
+      hosts.lose(2, "");
+      hosts.permit(1);
+      hosts.start(1, "a");
+      hosts.driver.advance(Duration.ofSeconds(20));
+
+      hosts.lose(3, "");
+      for (int id = 1; id <= 3; id++) {
+        hosts.start(id, "a");
+      }
+      hosts.driver.advance(Duration.ofSeconds(20));
+
+      assertThat(hosts.node(1, "a").status().chosenSlot()).isZero();
+      assertThat(hosts.foundingFile(1)).doesNotExist();
     }
   }
 

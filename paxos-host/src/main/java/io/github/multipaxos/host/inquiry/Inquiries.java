@@ -26,6 +26,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Stop;
+import io.github.multipaxos.node.identity.FoundingPermit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -553,7 +554,12 @@ public final class Inquiries {
         .entries()
         .forEach(
             (group, entry) -> {
-              boolean canJoin = keepers.containsKey(group) && entry.led().isPresent();
+              GroupKeeper keeper = keepers.get(group);
+              if (keeper != null && keeper.state().isWaiting() && entry.state().isHistory()) {
+                // A file that was created by mistake must not wait for a later start (rule N16).
+                keeper.hosted().permit().ifPresent(FoundingPermit::take);
+              }
+              boolean canJoin = keeper != null && entry.led().isPresent();
               if (entry.state().isHistory() && ((isNew && fleet != null) || canJoin)) {
                 groups.add(group);
               }
