@@ -60,6 +60,13 @@ public record HostOptions(
         .orElseGet(() -> members.ids().stream().map(NodeId::value).toList());
   }
 
+  /** Returns those hosts with their addresses. */
+  public List<Member> listed() {
+    return hosts().stream()
+        .flatMap(host -> addressOf(host).map(it -> Member.parse(NodeId.of(host), it)).stream())
+        .toList();
+  }
+
   /** Returns where the settings say that a host is. */
   public Optional<String> addressOf(int host) {
     return fleet.isPresent()

@@ -68,6 +68,7 @@ public final class ThreadedPlatform implements Platform {
         SharedPort.open(
             options.cluster(),
             options.self(),
+            options.listed(),
             options.transportOf(GroupNames.MAIN),
             options.fleet().isPresent());
     port.locateWith(options::addressOf);

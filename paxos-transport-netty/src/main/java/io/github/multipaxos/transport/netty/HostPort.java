@@ -60,13 +60,19 @@ final class HostPort implements SharedPort {
   private @Nullable Channel server;
 
   /** Called by {@link SharedPort#open}. */
-  HostPort(ClusterId cluster, Member self, NettyOptions options, boolean isFleet)
+  HostPort(
+      ClusterId cluster, Member self, List<Member> hosts, NettyOptions options, boolean isFleet)
       throws IOException {
-    this(cluster, self, options, isFleet, Network.newLog());
+    this(cluster, self, hosts, options, isFleet, Network.newLog());
   }
 
   HostPort(
-      ClusterId cluster, Member self, NettyOptions options, boolean isFleet, RateLimitedLog log)
+      ClusterId cluster,
+      Member self,
+      List<Member> hosts,
+      NettyOptions options,
+      boolean isFleet,
+      RateLimitedLog log)
       throws IOException {
     if (self.id().value() >= HOST_IDS) {
       throw new IllegalArgumentException(
@@ -91,15 +97,15 @@ final class HostPort implements SharedPort {
         loops.add(EventLoops.open(threads + "shared-" + number, options.spin(), this::failed));
         replicasOnLoop.add(0);
       }
-      listen(self);
+      listen(self, hosts);
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
     }
   }
 
-  private void listen(Member self) throws IOException {
-    List<InetSocketAddress> addresses = ListenAddress.of(self, options);
+  private void listen(Member self, List<Member> hosts) throws IOException {
+    List<InetSocketAddress> addresses = ListenAddress.of(self, hosts, options);
     if (options.tls().isPresent()) {
       Optional<String> own = Optional.of(self.host());
       tls =

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -27,12 +28,17 @@ final class ListenAddress {
   private ListenAddress() {}
 
   /** Returns the addresses to bind to, at least one, if the options allow them. */
-  static List<InetSocketAddress> of(Member self, NettyOptions options) throws IOException {
-    return of(self, options, InetAddress::getAllByName, PATIENCE);
+  static List<InetSocketAddress> of(Member self, Collection<Member> members, NettyOptions options)
+      throws IOException {
+    return of(self, members, options, InetAddress::getAllByName, PATIENCE);
   }
 
   static List<InetSocketAddress> of(
-      Member self, NettyOptions options, Resolver.Lookup names, Duration patience)
+      Member self,
+      Collection<Member> members,
+      NettyOptions options,
+      Resolver.Lookup names,
+      Duration patience)
       throws IOException {
     if (options.listen().isPresent()) {
       InetSocketAddress address = options.listen().get();
@@ -43,6 +49,10 @@ final class ListenAddress {
                 .formatted(address.getHostString(), self.id()));
       } else if (!address.getAddress().isLoopbackAddress()) {
         requireProtection(address, self, options);
+      } else if (address.getHostString().equalsIgnoreCase(self.host())
+          && !FoundingPermit.isLoopback(self)
+          && isAnyElsewhere(members, names)) {
+        throw unreachable(self, address.getAddress());
       }
       return List.of(address);
     } else if (FoundingPermit.isLoopback(self)) {
@@ -53,6 +63,7 @@ final class ListenAddress {
     requireProtection(self.address(), self, options);
     return awaitOwn(
             self,
+            members,
             names,
             NetUtil.createByteArrayFromIpAddressString(self.host()) == null
                 ? patience
@@ -78,7 +89,8 @@ final class ListenAddress {
   }
 
   /** Returns those addresses of the member's host that belong to this machine. */
-  private static List<InetAddress> awaitOwn(Member self, Resolver.Lookup names, Duration patience)
+  private static List<InetAddress> awaitOwn(
+      Member self, Collection<Member> members, Resolver.Lookup names, Duration patience)
       throws IOException {
     long start = System.nanoTime();
     for (boolean isFirst = true; ; isFirst = false) {
@@ -87,14 +99,12 @@ final class ListenAddress {
       if (own.stream().anyMatch(it -> !it.isLoopbackAddress())) {
         return own;
       } else if (!own.isEmpty()) {
-        if (all.stream().allMatch(InetAddress::isLoopbackAddress) && !isOwnName(self.host(), own)) {
+        if (all.stream().allMatch(InetAddress::isLoopbackAddress)
+            && !isOwnName(self.host(), own)
+            && !isAnyElsewhere(members, names)) {
           return own; // all members are on this machine
         }
-        throw new IOException(
-            refusal(
-                self,
-                "on this machine, that name means %s, which no other machine can reach"
-                    .formatted(own.get(0).getHostAddress())));
+        throw unreachable(self, own.get(0));
       }
       String reason =
           all.isEmpty()
@@ -115,9 +125,23 @@ final class ListenAddress {
     }
   }
 
+  private static boolean isAnyElsewhere(Collection<Member> members, Resolver.Lookup names) {
+    return members.stream()
+        .map(it -> lookUp(it.host(), names))
+        .anyMatch(it -> !it.isEmpty() && it.stream().noneMatch(ListenAddress::isLocal));
+  }
+
+  private static IOException unreachable(Member self, InetAddress loopback) {
+    return new IOException(
+        refusal(
+            self,
+            "on this machine, that name means %s, which no other machine can reach"
+                .formatted(loopback.getHostAddress())));
+  }
+
   private static String refusal(Member self, String reason) {
     return ("cannot listen on %s as node %s: %s. Correct this member's address, or set listen to"
-            + " the address of this machine in the members' network. In a container whose port is"
+            + " the IP address of this machine in the members' network. In a container whose port is"
             + " published only to that network, set listen=0.0.0.0")
         .formatted(self.address(), self.id(), reason);
   }

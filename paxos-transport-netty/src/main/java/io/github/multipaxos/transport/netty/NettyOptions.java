@@ -318,8 +318,9 @@ public record NettyOptions(
      *
      * <p>Without TLS, the default is the node's own address in the member list. For a host name,
      * that is each of its addresses that this machine has, and the start waits up to 30 s for the
-     * name to have one. The start fails if there is none, as behind NAT, or if this machine
-     * resolves its own name only to a loopback address, as Debian does.
+     * name to have one. The start fails if there is none, as behind NAT, or if the name has only a
+     * loopback address, and is the machine's own name, as on Debian, or another member is on
+     * another machine.
      *
      * <p>With TLS, the default is all interfaces, unless the node's own address is {@code
      * localhost} or a loopback address.

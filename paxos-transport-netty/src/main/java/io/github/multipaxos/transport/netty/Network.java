@@ -47,6 +47,7 @@ final class Network {
   private final NettyOptions options;
   private final ClusterId cluster;
   private final Member self;
+  private final Members listed;
   private final EventLoops loops;
   private final Resolver resolver;
   private final RateLimitedLog log;
@@ -83,6 +84,7 @@ final class Network {
                 () ->
                     new IllegalArgumentException(
                         "node " + self.node() + " is not among the members " + members));
+    this.listed = members;
     this.seat = seat;
     if (seat == null) {
       this.loops = EventLoops.open(threads + "loop", options.spin(), receiver::failed);
@@ -157,7 +159,7 @@ final class Network {
       seat.open(this);
       return;
     }
-    List<InetSocketAddress> addresses = ListenAddress.of(self, options);
+    List<InetSocketAddress> addresses = ListenAddress.of(self, listed.all(), options);
     if (options.tls().isPresent()) {
       Tls settings = options.tls().get();
       BiPredicate<X509Certificate, NodeId> names = isNamedBy(settings, cluster);

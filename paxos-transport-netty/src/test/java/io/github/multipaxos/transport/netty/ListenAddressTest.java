@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +44,8 @@ class ListenAddressTest {
   }
 
   private static List<InetSocketAddress> ofName(String host, String addresses) throws IOException {
-    return ListenAddress.of(member(host), TRUSTED, name -> parse(addresses), Duration.ZERO);
+    return ListenAddress.of(
+        member(host), List.of(), TRUSTED, name -> parse(addresses), Duration.ZERO);
   }
 
   @ParameterizedTest
@@ -52,14 +54,14 @@ class ListenAddressTest {
     Path file = Path.of("unread");
     NettyOptions options = NettyOptions.defaults().withTls(Tls.fromPem(file, file, file));
 
-    assertThat(ListenAddress.of(member(host), options))
+    assertThat(ListenAddress.of(member(host), List.of(), options))
         .containsExactly(new InetSocketAddress(7001));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "127.0.1.1", "::1", "localhost"})
   void isOnTheLoopbackInterfaceIfPeersAreToldToConnectThere(String host) throws IOException {
-    assertThat(ListenAddress.of(member(host), NettyOptions.defaults()))
+    assertThat(ListenAddress.of(member(host), List.of(), NettyOptions.defaults()))
         .containsExactly(new InetSocketAddress(host, 7001));
   }
 
@@ -85,13 +87,51 @@ class ListenAddressTest {
         .withMessageContainingAll(host + ":7001", reason, "set listen");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void takesANameOfLoopbackOnlyIfNoMemberIsOnAnotherMachine(boolean isListenSet)
+      throws IOException {
+    Member self = member("db-1");
+    List<Member> members = List.of(self, new Member(NodeId.of(2), "db-2", 7001));
+    var own =
+        new InetSocketAddress(InetAddress.getByAddress("db-1", new byte[] {127, 0, 0, 1}), 7001);
+    NettyOptions options = isListenSet ? NettyOptions.builder().listen(own).build() : TRUSTED;
+    Function<String, Resolver.Lookup> peerAt =
+        peer -> name -> parse(name.equals("db-1") ? "127.0.0.1" : peer);
+
+    for (String peer : List.of("127.0.0.2", "")) {
+      assertThat(ListenAddress.of(self, members, options, peerAt.apply(peer), Duration.ZERO))
+          .containsExactly(own);
+    }
+    assertThatIOException()
+        .isThrownBy(
+            () ->
+                ListenAddress.of(
+                    self, members, options, peerAt.apply("203.0.113.7"), Duration.ZERO))
+        .withMessageContainingAll("db-1:7001", "that name means 127.0.0.1", "set listen");
+  }
+
+  @Test
+  void isOnLoopbackBehindAProxyOnTheSameMachine() throws IOException {
+    var local = new InetSocketAddress("127.0.0.1", 9001);
+    List<Member> members = List.of(new Member(NodeId.of(2), "203.0.113.7", 7001));
+
+    assertThat(
+            ListenAddress.of(member("db-1"), members, NettyOptions.builder().listen(local).build()))
+        .containsExactly(local);
+  }
+
   @Test
   void waitsForTheNameOfANewPod() throws IOException {
     Queue<String> answers = new ArrayDeque<>(List.of("", "203.0.113.7", "127.0.0.2"));
 
     assertThat(
             ListenAddress.of(
-                member("pod"), TRUSTED, name -> parse(answers.remove()), Duration.ofDays(1)))
+                member("pod"),
+                List.of(),
+                TRUSTED,
+                name -> parse(answers.remove()),
+                Duration.ofDays(1)))
         .containsExactly(new InetSocketAddress("127.0.0.2", 7001));
   }
 
@@ -101,7 +141,7 @@ class ListenAddressTest {
     NettyOptions options =
         NettyOptions.builder().listen(new InetSocketAddress(host, given)).build();
 
-    assertThat(ListenAddress.of(member("host-a"), options.onTrustedNetwork()))
+    assertThat(ListenAddress.of(member("host-a"), List.of(), options.onTrustedNetwork()))
         .containsExactly(new InetSocketAddress(host, port));
   }
 

@@ -139,7 +139,12 @@ class ReceptionTest {
     RateLimitedLog limited =
         new RateLimitedLog(AsyncLogger.of(NettyTransport.class), LOG_INTERVAL, nanos::get);
     return new HostPort(
-        new ClusterId(TestNode.CLUSTER), hosts.host(1), TestHosts.OPTIONS, false, limited);
+        new ClusterId(TestNode.CLUSTER),
+        hosts.host(1),
+        List.of(),
+        TestHosts.OPTIONS,
+        false,
+        limited);
   }
 
   /** Calls the main group, and then lets as much time pass as a warning needs. */

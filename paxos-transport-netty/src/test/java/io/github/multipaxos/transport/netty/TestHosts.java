@@ -56,7 +56,7 @@ final class TestHosts implements AutoCloseable {
   SharedPort open(String cluster, Member self, NettyOptions options, boolean isFleet)
       throws IOException {
     NettyOptions local = options.with(Settings.of(Map.of("listen", "127.0.0.1:" + self.port())));
-    ports.add(SharedPort.open(new ClusterId(cluster), self, local, isFleet));
+    ports.add(SharedPort.open(new ClusterId(cluster), self, List.of(self), local, isFleet));
     return ports.get(ports.size() - 1);
   }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -37,25 +38,27 @@ public interface SharedPort extends AutoCloseable {
    * @throws IOException if the certificate or the address cannot be used
    */
   static SharedPort open(ClusterId cluster, Member self, NettyOptions options) throws IOException {
-    return open(cluster, self, options, false);
+    return open(cluster, self, List.of(self), options, false);
   }
 
   /**
    * Like {@link #open(ClusterId, Member, NettyOptions)}, also for a host of a fleet.
    *
+   * @param hosts those that the settings name, which must be able to reach this one
    * @param isFleet whether all addresses come from one template. A certificate may then name hosts
    *     by a wildcard, because it must serve hosts that do not exist yet
    */
-  static SharedPort open(ClusterId cluster, Member self, NettyOptions options, boolean isFleet)
+  static SharedPort open(
+      ClusterId cluster, Member self, List<Member> hosts, NettyOptions options, boolean isFleet)
       throws IOException {
     try {
       // A public constructor there would be part of the API for applications.
       Constructor<?> constructor =
           Class.forName("io.github.multipaxos.transport.netty.HostPort")
               .getDeclaredConstructor(
-                  ClusterId.class, Member.class, NettyOptions.class, boolean.class);
+                  ClusterId.class, Member.class, List.class, NettyOptions.class, boolean.class);
       constructor.setAccessible(true); // allowed within the module
-      return (SharedPort) constructor.newInstance(cluster, self, options, isFleet);
+      return (SharedPort) constructor.newInstance(cluster, self, hosts, options, isFleet);
     } catch (InvocationTargetException e) {
       if (e.getCause() instanceof IOException failure) {
         throw failure;
