@@ -137,6 +137,7 @@ final class PeerReceiver implements Transport.Receiver {
       failStop.fail(
           new Stop(
               Stop.Kind.REJECTED, "node " + peer + " permanently rejects this node: " + detail));
+      founding.onRejected();
     }
   }
 }

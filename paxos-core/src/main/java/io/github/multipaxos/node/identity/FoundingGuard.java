@@ -170,6 +170,11 @@ public final class FoundingGuard {
     }
   }
 
+  /** Deletes a file that was created by mistake, which a later start would obey. Any thread. */
+  public void onRejected() {
+    permit.ifPresent(FoundingPermit::take);
+  }
+
   /**
    * The file stays until the node needs nothing else, so that it survives an earlier restart. A
    * member that has confirmed this directory and is now missing may be back on its real volume.

@@ -191,6 +191,21 @@ class FoundingPermitTest {
   }
 
   @Test
+  void leavesNoFileForALaterStartOnceAPeerHasRejectedItsDirectory() throws IOException {
+    found(3);
+    mount(1, new MemoryDisk());
+    mount(2, new MemoryDisk());
+    Files.createFile(file(1));
+    start(1);
+    cluster.advance(ofMinutes(1));
+
+    mount(3, new MemoryDisk());
+    ids.forEach(this::start);
+
+    assertAllWait();
+  }
+
+  @Test
   void needsNoFileOnAMemberThatHasMissedTheFirstElection() throws IOException {
     prepare(3);
     ids.forEach(this::start);
