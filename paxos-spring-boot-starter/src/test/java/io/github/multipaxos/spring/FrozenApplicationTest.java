@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.lang.reflect.Method;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Compiles the application that the pages of the baseline show, and runs it. It throws an exception
@@ -32,10 +35,21 @@ class FrozenApplicationTest {
 
   @TempDir private static Path classes;
 
+  /**
+   * The build keeps this jar off the class path. It lies beside spring-tx in Maven's repository.
+   */
+  private static Path springJdbc() throws URISyntaxException {
+    URL other = Transactional.class.getProtectionDomain().getCodeSource().getLocation();
+    return Path.of(Path.of(other.toURI()).toString().replace("spring-tx", "spring-jdbc"));
+  }
+
   @BeforeAll
-  static void compile() {
+  static void compile() throws URISyntaxException {
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-parameters", "--release=17"));
-    arguments.addAll(List.of("-classpath", System.getProperty("java.class.path")));
+    arguments.addAll(
+        List.of(
+            "-classpath",
+            System.getProperty("java.class.path") + File.pathSeparator + springJdbc()));
     arguments.addAll(List.of("-sourcepath", SOURCES.toString(), "-d", classes.toString()));
     arguments.add(SOURCES.resolve("Application.java").toString());
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -56,7 +70,7 @@ class FrozenApplicationTest {
   @ValueSource(strings = {"memberAndClient", "transactions"})
   @Tag("full")
   void runs(String role, @TempDir Path data) throws Exception {
-    URL[] path = {classes.toUri().toURL()};
+    URL[] path = {classes.toUri().toURL(), springJdbc().toUri().toURL()};
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     try (URLClassLoader loader = new URLClassLoader(path, getClass().getClassLoader())) {
