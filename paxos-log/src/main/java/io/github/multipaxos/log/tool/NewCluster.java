@@ -98,7 +98,7 @@ public record NewCluster(ClusterId cluster, NodeId node, Path target) {
             + " the directory with 'chown -R'%n"
             + "note: certificates with a paxos:// URI must be issued again, as paxos://%s/ID%n"
             + "note: kv-server and the coordination server take these settings as flags, such as"
-            + " --existing and --join-as",
+            + " --existing and --join-as. Outside a fleet, their --id is that of the node in this directory",
         cluster);
   }
 
