@@ -113,7 +113,7 @@ class FoundingPermitTest {
   }
 
   private void assertAllWait() {
-    cluster.advance(ofMinutes(1));
+    cluster.advance(ofSeconds(15));
     for (int id : ids) {
       assertThat(cluster.node(id).status().chosenSlot()).isZero();
       assertThat(health(id).isLive()).isTrue();
@@ -166,7 +166,7 @@ class FoundingPermitTest {
     Files.createFile(file(1));
     start(1);
     start(2);
-    cluster.advance(ofMinutes(1));
+    cluster.advance(ofSeconds(15));
     assertThat(health(1).reasons()).noneMatch(it -> it.contains("create the empty file"));
 
     ids.forEach(this::start);
@@ -197,7 +197,7 @@ class FoundingPermitTest {
     mount(2, new MemoryDisk());
     Files.createFile(file(1));
     start(1);
-    cluster.advance(ofMinutes(1));
+    cluster.advance(ofSeconds(15));
 
     mount(3, new MemoryDisk());
     ids.forEach(this::start);
@@ -232,7 +232,7 @@ class FoundingPermitTest {
     cluster.advance(ofSeconds(20));
 
     Files.createFile(file(2));
-    cluster.advance(ofMinutes(1));
+    cluster.advance(ofSeconds(15));
 
     assertThat(cluster.node(2).status().chosenSlot()).isZero();
     assertThat(health(2).reasons())
@@ -258,7 +258,7 @@ class FoundingPermitTest {
     Files.createDirectories(file(1).resolve("content"));
 
     start(1);
-    cluster.advance(ofMinutes(1));
+    cluster.advance(ofSeconds(15));
 
     assertThat(cluster.node(1).status().chosenSlot()).isZero();
     assertThat(health(1).reasons()).anyMatch(it -> it.contains("cannot delete it"));

@@ -114,7 +114,15 @@ final class HostPort implements SharedPort {
       tls.endIdleThreads();
     }
     server =
-        ServerSockets.bind(listeningLoop(), addresses, BACKLOG, self.id(), log, reception::accept);
+        ServerSockets.bind(
+            listeningLoop(),
+            addresses,
+            ListenAddress.later(self, hosts, options),
+            AddressWatch.PERIOD,
+            BACKLOG,
+            self.id(),
+            log,
+            reception::accept);
   }
 
   @Override

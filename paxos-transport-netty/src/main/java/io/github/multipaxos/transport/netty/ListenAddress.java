@@ -13,6 +13,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Chooses the addresses that a node listens on, which {@link NettyOptions.Builder#listen}
@@ -20,8 +21,11 @@ import java.util.List;
  */
 final class ListenAddress {
 
-  /** The name of a new pod is unknown at first, or still has the address of the old pod. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  /**
+   * The name of a new pod is unknown at first, or still has the address of the old pod, which the
+   * JVM keeps for 30 seconds.
+   */
+  private static final Duration PATIENCE = Duration.ofSeconds(45);
 
   private static final long RETRY_MILLIS = 200;
 
@@ -31,6 +35,19 @@ final class ListenAddress {
   static List<InetSocketAddress> of(Member self, Collection<Member> members, NettyOptions options)
       throws IOException {
     return of(self, members, options, InetAddress::getAllByName, PATIENCE);
+  }
+
+  /** Returns what gives the present addresses, if they follow from the name of the member. */
+  static Optional<AddressWatch.Source> later(
+      Member self, Collection<Member> members, NettyOptions options) {
+    boolean isFixed =
+        options.listen().isPresent()
+            || options.tls().isPresent()
+            || FoundingPermit.isLoopback(self)
+            || NetUtil.createByteArrayFromIpAddressString(self.host()) != null;
+    return isFixed
+        ? Optional.empty()
+        : Optional.of(() -> of(self, members, options, InetAddress::getAllByName, Duration.ZERO));
   }
 
   static List<InetSocketAddress> of(

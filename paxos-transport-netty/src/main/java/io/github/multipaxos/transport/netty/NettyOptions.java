@@ -317,7 +317,7 @@ public record NettyOptions(
      * node uses its port from the member list, not an ephemeral port.
      *
      * <p>Without TLS, the default is the node's own address in the member list. For a host name,
-     * that is each of its addresses that this machine has, and the start waits up to 30 s for the
+     * that is each of its addresses that this machine has, and the start waits up to 45 s for the
      * name to have one. The start fails if there is none, as behind NAT, or if the name has only a
      * loopback address, and is the machine's own name, as on Debian, or another member is on
      * another machine.

@@ -169,7 +169,16 @@ final class Network {
               settings,
               certificate -> names.test(certificate, self.id())));
     }
-    server = ServerSockets.bind(loops, addresses, BACKLOG, self.id(), log, this::accept);
+    server =
+        ServerSockets.bind(
+            loops,
+            addresses,
+            ListenAddress.later(self, listed.all(), options),
+            AddressWatch.PERIOD,
+            BACKLOG,
+            self.id(),
+            log,
+            this::accept);
   }
 
   private void encrypt(@Nullable TlsSockets sockets) {

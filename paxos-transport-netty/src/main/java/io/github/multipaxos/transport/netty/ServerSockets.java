@@ -10,7 +10,9 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -21,31 +23,43 @@ final class ServerSockets {
 
   private ServerSockets() {}
 
-  /** Returns the first of the bound sockets, with which the others close. */
+  /**
+   * Returns the first of the bound sockets, with which the others close.
+   *
+   * @param later gives the addresses again after each {@code period}, if they may change
+   */
   static Channel bind(
       EventLoops loops,
       List<InetSocketAddress> addresses,
+      Optional<AddressWatch.Source> later,
+      Duration period,
       int backlog,
       NodeId self,
       RateLimitedLog log,
       Consumer<ChannelPipeline> accepted)
       throws IOException {
     Channel first = bind(loops, addresses.get(0), backlog, self, log, accepted);
+    AddressWatch.Opener further =
+        address -> closeWith(first, bind(loops, address, backlog, self, log, accepted));
     try {
       for (InetSocketAddress address : addresses.subList(1, addresses.size())) {
-        Channel further = bind(loops, address, backlog, self, log, accepted);
-        first
-            .closeFuture()
-            .addListener(
-                closed -> {
-                  var unused = further.close();
-                });
+        further.open(address);
       }
     } catch (IOException e) {
       first.close().awaitUninterruptibly();
       throw e;
     }
+    later.ifPresent(it -> new AddressWatch(first, addresses, it, further, period).start());
     return first;
+  }
+
+  private static void closeWith(Channel first, Channel further) {
+    first
+        .closeFuture()
+        .addListener(
+            closed -> {
+              var unused = further.close();
+            });
   }
 
   /** Returns a bound socket. {@code accepted} adds the handlers of each connection. */

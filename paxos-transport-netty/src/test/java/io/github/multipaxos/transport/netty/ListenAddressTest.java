@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
@@ -15,8 +16,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,13 +149,57 @@ class ListenAddressTest {
   }
 
   @Test
+  void opensAlsoTheAddressThatItsNameGetsLater() throws Exception {
+    int port = Loopback.freePort();
+    var old = List.of(new InetSocketAddress("127.0.0.1", port));
+    var next = new InetSocketAddress("127.0.0.2", port);
+    var lookups = new AtomicInteger();
+    AddressWatch.Source name =
+        () -> {
+          if (lookups.incrementAndGet() == 1) {
+            throw new IOException("unknown host");
+          }
+          return List.of(next);
+        };
+    EventLoops loops = EventLoops.open("listening", Duration.ZERO, error -> {});
+    try {
+      Channel first =
+          ServerSockets.bind(
+              loops,
+              old,
+              Optional.of(name),
+              Duration.ofMillis(1),
+              1,
+              NodeId.of(1),
+              Network.newLog(),
+              it -> {});
+
+      await().until(() -> lookups.get() > 2);
+
+      new Socket(next.getAddress(), port).close();
+      first.close().sync();
+    } finally {
+      loops.close();
+    }
+  }
+
+  @Test
   void opensAndClosesAllItsAddresses() throws Exception {
     int port = Loopback.freePort();
     var second = new InetSocketAddress("127.0.0.2", port);
     var both = List.of(new InetSocketAddress("127.0.0.1", port), second);
     EventLoops loops = EventLoops.open("listening", Duration.ZERO, error -> {});
     try {
-      Channel first = ServerSockets.bind(loops, both, 1, NodeId.of(1), Network.newLog(), it -> {});
+      Channel first =
+          ServerSockets.bind(
+              loops,
+              both,
+              Optional.empty(),
+              Duration.ZERO,
+              1,
+              NodeId.of(1),
+              Network.newLog(),
+              it -> {});
       new Socket(second.getAddress(), port).close();
 
       first.close().sync();
