@@ -85,7 +85,7 @@ class PaxosHostTest {
   }
 
   private static PaxosNode<Long, Long> lone(TestHosts hosts, int id) throws IOException {
-    Settings settings = hosts.settings(id);
+    Settings settings = hosts.loneSettings(id);
     return PaxosNode.builder(new Total(hosts.release), Codec.longs())
         .settings(settings)
         .log(FileLog.from(settings))

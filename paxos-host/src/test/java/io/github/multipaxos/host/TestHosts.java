@@ -78,9 +78,13 @@ class TestHosts implements AutoCloseable {
 
   /** Returns the settings of a host's first start, with further ones as {@code key=value}. */
   Settings settings(int id, String... more) {
+    return loneSettings(id, more).or(Settings.of(Map.of("spread-leaders", false)));
+  }
+
+  /** Returns those of the settings that a node without a host takes too. */
+  Settings loneSettings(int id, String... more) {
     Map<String, Object> values = new HashMap<>(COMMON);
-    values.putAll(
-        Map.of("id", id, "data", data(id), "spread-leaders", false, "close-timeout", "0"));
+    values.putAll(Map.of("id", id, "data", data(id), "close-timeout", "0"));
     boolean isListed = Stream.of(more).anyMatch(it -> it.startsWith("members="));
     if ((id > firstHosts && !isListed) || List.of(more).contains("join=true")) {
       values.put("join-as", address(id));

@@ -100,6 +100,8 @@ class GroupsIT {
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES) // its JVMs may share a fraction of a core
   void everyGroupStaysLinearizableAndServesAfterEachFault() throws IOException {
+    Files.createFile(
+        Files.createDirectory(directory.resolve("host-1/data")).resolve("new-cluster"));
     HostProcess one = start(1, "found");
     HostProcess two = start(2, "found");
     HostProcess three = start(3, "found");

@@ -319,6 +319,7 @@ class DocumentedProceduresIT {
 
   /** Leaves a running bank in which Bob has 30. */
   private void found() throws IOException {
+    a.run("mkdir -p /var/lib/bank && touch /var/lib/bank/new-cluster");
     start(a, b, c);
     Stream.of(a, b, c).forEach(Machine::awaitReady);
     requireBob(30);
