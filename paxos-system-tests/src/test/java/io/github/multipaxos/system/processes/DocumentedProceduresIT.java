@@ -144,6 +144,7 @@ class DocumentedProceduresIT {
 
   @Test
   void foundsASecuredBankAndRestoresItsBackup() throws IOException {
+    permitFounding();
     turnTlsOn();
     requireBob(30);
     try (Section steps = new Section(BACKUP, "Take a backup")) {
@@ -319,10 +320,14 @@ class DocumentedProceduresIT {
 
   /** Leaves a running bank in which Bob has 30. */
   private void found() throws IOException {
-    a.run("mkdir -p /var/lib/bank && touch /var/lib/bank/new-cluster");
+    permitFounding();
     start(a, b, c);
     Stream.of(a, b, c).forEach(Machine::awaitReady);
     requireBob(30);
+  }
+
+  private void permitFounding() throws IOException {
+    a.run("mkdir -p /var/lib/bank && touch /var/lib/bank/new-cluster");
   }
 
   private void turnTlsOn() throws IOException {
