@@ -218,6 +218,15 @@ class DevelopmentHostTest {
   }
 
   @Test
+  void addsAGroupBeforeItHasRecordedItsMembers() throws IOException {
+    hosts.found("main").lose(1, "host/founders");
+
+    hosts.start(1, "orders");
+
+    assertThat(hosts.node(1, "orders").status().identity().incarnation()).isNotZero();
+  }
+
+  @Test
   void letsNoMemberJoin() throws IOException {
     hosts.found("main orders");
 

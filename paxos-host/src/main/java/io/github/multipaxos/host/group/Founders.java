@@ -102,8 +102,12 @@ public final class Founders {
     if (awaitsChange.getAsBoolean()) {
       return Optional.empty();
     }
-    return isNewHost() && !options.neverFounds()
-        ? Optional.of(new GroupNote(options.self().id(), options.members(), Origin.FIRST))
+    if (isNewHost() && !options.neverFounds()) {
+      return Optional.of(new GroupNote(options.self().id(), options.members(), Origin.FIRST));
+    }
+    // A host in development is alone, also while its first group has yet to show its members.
+    return options.isDevelopment()
+        ? Optional.of(new GroupNote(options.self().id(), options.members(), Origin.ADDED))
         : directory.founders();
   }
 
