@@ -4,6 +4,7 @@ import static io.github.multipaxos.system.stored.Reopened.LONG;
 import static io.github.multipaxos.system.stored.Reopened.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
@@ -108,6 +109,8 @@ class StoredLevelsTest {
     try (Reopened sample = tables(level)) {
       var replica = start(sample, new Ledger(), "ledger", 1, Loopback.members(3));
 
+      // A node shows the configuration in its log only after its first step.
+      await().atMost(LONG).until(() -> replica.node().details().clusterId().isPresent());
       assertThat(replica.node().details().clusterId()).hasValue(id);
     }
   }
