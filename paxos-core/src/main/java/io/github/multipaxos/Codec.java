@@ -40,8 +40,6 @@ public interface Codec<T> {
    * Returns what the log and the status show of a command that hangs, has stopped the node or was
    * {@linkplain PaxosNode.Builder#skipCommands skipped}. The node shortens the text, and adds the
    * size. The default is only the name of the command's class, because its values may be secrets.
-   *
-   * @since 0.1.0
    */
   default String describe(T command) {
     Class<?> type = command.getClass();
@@ -54,8 +52,6 @@ public interface Codec<T> {
    * PaxosNode.Builder#skipCommands skipped}, the cluster rejects every command with its key. The
    * key must be the same in every release, and must not need {@link #decode} to succeed. A codec
    * that wraps that of sessions must pass this call on, or a retry stops the cluster again.
-   *
-   * @since 0.1.0
    */
   default Optional<ByteBuffer> retryKey(ByteBuffer bytes) {
     return Optional.empty();
@@ -68,8 +64,6 @@ public interface Codec<T> {
    *
    * <p>The default is none: the node checks nothing, and the others assume that it reads all. A
    * codec that wraps another should pass on both calls.
-   *
-   * @since 0.1.0
    */
   default Set<String> names() {
     return Set.of();
@@ -80,8 +74,6 @@ public interface Codec<T> {
    * what that member cannot read, such as "the field Order.note", or empty if it can read the
    * command. The node rejects the command then, with {@link ErrorCodes#UNREADABLE_COMMAND}. The
    * check must be quick and must not call the node, and it may run on any thread.
-   *
-   * @since 0.1.0
    */
   default Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
     return command -> Optional.empty();
@@ -91,8 +83,6 @@ public interface Codec<T> {
    * Returns the codec that sessions and services use if this one is given for results or events.
    * Those cannot be refused before they exist, so it should carry nulls where this one refuses
    * them. It must read all that this one writes. The default returns this codec.
-   *
-   * @since 0.1.0
    */
   default Codec<T> withNulls() {
     return this;

@@ -92,8 +92,6 @@ import java.util.Set;
  * <p>There are no snapshots with files until the cluster is upgraded (level 5). Meanwhile, the log
  * keeps growing, and {@code snapshot()} and {@code backup()} of the node fail after ten seconds.
  * The list of a snapshot's files may have 16 MiB, which is enough for about 250,000 files.
- *
- * @since 0.1.0
  */
 public interface DiskState {
 
@@ -179,7 +177,6 @@ public interface DiskState {
    * @param names the relative names of those that the previous snapshot lacks
    * @throws IOException if a file is damaged. The node takes no snapshot, continues, and tries
    *     again later
-   * @since 0.1.0
    */
   default void verify(Path directory, Set<String> names) throws IOException {}
 
@@ -190,8 +187,6 @@ public interface DiskState {
    * <p>A node then refuses to start if it finds files there that it has never restored. It also
    * repairs a damaged snapshot from them if the store has no mark, and warns if they are on another
    * file system than its log.
-   *
-   * @since 0.1.0
    */
   default Optional<Path> ownDirectory() {
     return Optional.empty();

@@ -47,8 +47,6 @@ import java.util.TreeSet;
  * <p>Nothing can be erased until the cluster is upgraded (level 7). Until a later upgrade (level
  * 10), a member that restarts may forget an unfinished erasure, so erase again until the answer is
  * complete.
- *
- * @since 0.1.0
  */
 public final class Erasure {
 

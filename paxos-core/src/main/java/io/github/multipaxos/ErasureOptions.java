@@ -2,11 +2,7 @@ package io.github.multipaxos;
 
 import java.time.Duration;
 
-/**
- * The options of {@link PaxosNode#erase(ErasureOptions)}. Immutable.
- *
- * @since 0.1.0
- */
+/** The options of {@link PaxosNode#erase(ErasureOptions)}. Immutable. */
 public final class ErasureOptions {
 
   private static final ErasureOptions DEFAULTS = new ErasureOptions(false, Duration.ofMinutes(10));

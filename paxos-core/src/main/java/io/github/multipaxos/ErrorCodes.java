@@ -43,8 +43,6 @@ public final class ErrorCodes {
    * The hosts of a fleet have found two clusters of the same name, and neither serves until an
    * operator has removed one. The request is rejected with the reason {@code OVERLOADED}. Alert an
    * operator, and retry later.
-   *
-   * @since 0.1.0
    */
   public static final String TWO_HISTORIES = "TWO_HISTORIES";
 
@@ -60,8 +58,6 @@ public final class ErrorCodes {
    * A member's codec cannot encode a result or an event, or cannot decode a stored result. A query
    * or a watch is refused. A command was applied, and fails as an unknown outcome with the reason
    * {@code RESULT_LOST}. Do not retry. Correct the code that creates the result.
-   *
-   * @since 0.1.0
    */
   public static final String CODEC_FAILED = "CODEC_FAILED";
 
@@ -69,16 +65,12 @@ public final class ErrorCodes {
    * A {@code TableMachine} has thrown an exception for the command, and its replica has undone it.
    * The outcome is unknown all the same, with the reason {@code DEADLINE}, because a member with
    * another release may have applied the command. Do not send it again unchanged.
-   *
-   * @since 0.1.0
    */
   public static final String APPLY_FAILED = "APPLY_FAILED";
 
   /**
    * The operation is impossible until the cluster is upgraded (the message gives the level). It is
    * rejected with the reason {@code STORAGE}. Try again when all members are upgraded.
-   *
-   * @since 0.1.0
    */
   public static final String LEVEL_TOO_LOW = "LEVEL_TOO_LOW";
 
@@ -87,16 +79,12 @@ public final class ErrorCodes {
    * names, or have nearly filled its heap or its disk. The command would add to them, or they have
    * gone on growing and it would not shrink them. It is rejected with the reason {@code TOO_LARGE}.
    * Remove rows, or raise the limit. Reads still work.
-   *
-   * @since 0.1.0
    */
   public static final String STATE_FULL = "STATE_FULL";
 
   /**
    * The command is refused, because it would give two rows the same value in a unique index, which
    * the message names.
-   *
-   * @since 0.1.0
    */
   public static final String DUPLICATE = "DUPLICATE";
 
@@ -105,8 +93,6 @@ public final class ErrorCodes {
    * settled which one is right. A request is rejected with the reason {@code OVERLOADED}, or {@code
    * DEADLINE} if a client has tried until its timeout. A command that was in flight has an unknown
    * outcome, with the reason {@code DEADLINE}. Alert an operator.
-   *
-   * @since 0.1.0
    */
   public static final String STATE_DISPUTED = "STATE_DISPUTED";
 

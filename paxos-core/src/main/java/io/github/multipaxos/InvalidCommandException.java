@@ -5,8 +5,6 @@ import java.util.Objects;
 /**
  * Thrown when a codec refuses a command or a query, for instance because a component is null.
  * Nothing was proposed, and a retry is of no use. The message is that of the codec.
- *
- * @since 0.1.0
  */
 public final class InvalidCommandException extends IllegalArgumentException {
 

@@ -199,8 +199,6 @@ public final class MembershipEdit {
    * Makes the following edits name hosts that run several groups, and lets them be repeated. An id
    * below 10,000 then means the replica of that host, whose own id is {@code generation * 10,000 +
    * host}; a new one gets the next such id. A removal or replacement that is complete is skipped.
-   *
-   * @since 0.1.0
    */
   public MembershipEdit byHost() {
     isByHost = true;

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * How far a migration of a {@code TableMachine} is on one replica. Immutable. Later releases may
  * add methods.
- *
- * @since 0.1.0
  */
 public final class MigrationProgress {
 

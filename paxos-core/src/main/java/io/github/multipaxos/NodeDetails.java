@@ -111,8 +111,6 @@ public final class NodeDetails {
 
   /**
    * Returns a copy with other {@link #roundTrips}, {@link #quorumDelays} and {@link #slowMembers}.
-   *
-   * @since 0.1.0
    */
   public NodeDetails withDelays(
       Map<NodeId, Duration> roundTrips, Map<NodeId, Duration> quorumDelays, Set<NodeId> slow) {
@@ -125,11 +123,7 @@ public final class NodeDetails {
         status, lag, stall, warnings, skipped, copied, statistics, erasing, lagging, snapshotSlots);
   }
 
-  /**
-   * Returns a copy with other {@link #statistics}.
-   *
-   * @since 0.1.0
-   */
+  /** Returns a copy with other {@link #statistics}. */
   public NodeDetails withStatistics(StateStatistics statistics) {
     return new NodeDetails(
         status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
@@ -137,18 +131,12 @@ public final class NodeDetails {
 
   /**
    * Returns the sizes of the tables and of the newest snapshot, and the counts of failed commands.
-   *
-   * @since 0.1.0
    */
   public StateStatistics statistics() {
     return statistics;
   }
 
-  /**
-   * Returns a copy with other members that are {@link #erasing}.
-   *
-   * @since 0.1.0
-   */
+  /** Returns a copy with other members that are {@link #erasing}. */
   public NodeDetails withErasing(Set<NodeId> members) {
     SortedSet<NodeId> copied = Collections.unmodifiableSortedSet(new TreeSet<>(members));
     return new NodeDetails(
@@ -158,8 +146,6 @@ public final class NodeDetails {
   /**
    * Returns the members that have yet to finish the latest {@linkplain PaxosNode#erase erasure}, as
    * far as this node has applied the log.
-   *
-   * @since 0.1.0
    */
   public SortedSet<NodeId> erasing() {
     return erasing;
@@ -200,8 +186,6 @@ public final class NodeDetails {
    * Returns the round trip to each peer, as the mean of the last five seconds, or longer if the
    * election timeout is above two seconds. A peer has no entry if it has had no direct link in that
    * time, or runs a release that does not measure.
-   *
-   * @since 0.1.0
    */
   public SortedMap<NodeId, Duration> roundTrips() {
     return delays.roundTrips();
@@ -212,8 +196,6 @@ public final class NodeDetails {
    * command stored by its nearest quorum. This mean covers the same time as {@link #roundTrips},
    * and includes distance, lost packets, syncs and pauses. A member has no entry unless it has
    * round trips to a quorum.
-   *
-   * @since 0.1.0
    */
   public SortedMap<NodeId, Duration> quorumDelays() {
     return delays.toQuorum();
@@ -234,18 +216,12 @@ public final class NodeDetails {
    * benefit if the load saturates a link of a lower bandwidth, if the network stays congested for
    * many seconds, or if all links lose packets at the same rate. To prevent that, give a higher
    * priority to the member that is nearest to the callers.
-   *
-   * @since 0.1.0
    */
   public SortedSet<NodeId> slowMembers() {
     return delays.slow();
   }
 
-  /**
-   * Returns a copy with other {@link #laggingMembers} and another {@link #pacingMember}.
-   *
-   * @since 0.1.0
-   */
+  /** Returns a copy with other {@link #laggingMembers} and another {@link #pacingMember}. */
   public NodeDetails withLagging(Set<NodeId> members, Optional<NodeId> pacing) {
     Lagging copied = new Lagging(Collections.unmodifiableSortedSet(new TreeSet<>(members)), pacing);
     return new NodeDetails(
@@ -256,8 +232,6 @@ public final class NodeDetails {
    * Returns the members, this node included, that could not serve callers now: they say that their
    * state machine is not up to date, or that they accept no commands. Such a member becomes the
    * leader only if no other can. Witnesses and members without a direct link are left out.
-   *
-   * @since 0.1.0
    */
   public SortedSet<NodeId> laggingMembers() {
     return lagging.members();
@@ -285,8 +259,6 @@ public final class NodeDetails {
    *
    * <p>Each member counts the five minutes and the hour in its own memory. So a leader that has
    * itself restarted meanwhile counts them anew.
-   *
-   * @since 0.1.0
    */
   public Optional<NodeId> pacingMember() {
     return lagging.pacing();
@@ -295,18 +267,12 @@ public final class NodeDetails {
   /**
    * Returns {@link NodeStatus#spareVoters} without the {@link #laggingMembers}. Those still vote,
    * so this is -1 only if that number is.
-   *
-   * @since 0.1.0
    */
   public int spareVoters() {
     return Math.min(status.spareVoters(), Math.max(0, status.spareVotersWithout(laggingMembers())));
   }
 
-  /**
-   * Returns a copy with other {@link #snapshotSlots}.
-   *
-   * @since 0.1.0
-   */
+  /** Returns a copy with other {@link #snapshotSlots}. */
   public NodeDetails withSnapshotSlots(Map<NodeId, Long> slots) {
     SortedMap<NodeId, Long> copied = Collections.unmodifiableSortedMap(new TreeMap<>(slots));
     return new NodeDetails(
@@ -317,8 +283,6 @@ public final class NodeDetails {
    * Returns the {@link NodeStatus#snapshotSlot} of this node, and that which each other member has
    * reported in the last seconds. A member is left out if it is down, has no direct link with this
    * node, or has an earlier library (below level 12).
-   *
-   * @since 0.1.0
    */
   public SortedMap<NodeId, Long> snapshotSlots() {
     return snapshotSlots;

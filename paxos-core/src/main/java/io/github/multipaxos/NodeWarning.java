@@ -45,40 +45,30 @@ public final class NodeWarning {
   /**
    * The setting {@code skip-commands} names a command that has been applied, so the node does not
    * skip it.
-   *
-   * @since 0.1.0
    */
   public static final String SKIP_REFUSED = "SKIP_REFUSED";
 
   /**
    * The digest or the results of this node are not compared with those of a majority, so a
    * difference in them would go unnoticed. This is normal during a deployment.
-   *
-   * @since 0.1.0
    */
   public static final String NOT_COMPARED = "NOT_COMPARED";
 
   /**
    * The last snapshot has failed or is put off, or the state could not be restored correctly from
    * the next one, so the log grows.
-   *
-   * @since 0.1.0
    */
   public static final String SNAPSHOT_FAILED = "SNAPSHOT_FAILED";
 
   /**
    * The state machine has not returned from a command for 15 seconds, so the node cannot apply
    * later commands.
-   *
-   * @since 0.1.0
    */
   public static final String COMMAND_HANGS = "COMMAND_HANGS";
 
   /**
    * In the last second the node has rejected operations that could not finish in time. It stays
    * ready.
-   *
-   * @since 0.1.0
    */
   public static final String OVERLOADED = "OVERLOADED";
 
@@ -99,8 +89,6 @@ public final class NodeWarning {
    *   <li>The only voting replica has restored a snapshot or applied its log again, and reached a
    *       different state than before.
    * </ul>
-   *
-   * @since 0.1.0
    */
   public static final String UNSAFE_STATE = "UNSAFE_STATE";
 
@@ -108,16 +96,12 @@ public final class NodeWarning {
    * Rows from before an index was unique have the same value in it. They stay until a command
    * changes or removes them, and new duplicates are refused. The replicas agree, and restarts are
    * safe.
-   *
-   * @since 0.1.0
    */
   public static final String OLD_DUPLICATES = "OLD_DUPLICATES";
 
   /**
    * The node has yet to found or join its cluster, or its host has found two histories of it, so
    * the node is not ready. The message says what it waits for.
-   *
-   * @since 0.1.0
    */
   public static final String NOT_JOINED = "NOT_JOINED";
 
@@ -125,39 +109,25 @@ public final class NodeWarning {
    * The host of the node has found a leader of another cluster of the same name, so the node is not
    * ready, and {@linkplain ErrorCodes#TWO_HISTORIES refuses clients}. It comes with {@link
    * #NOT_JOINED}.
-   *
-   * @since 0.1.0
    */
   public static final String TWO_HISTORIES = "TWO_HISTORIES";
 
-  /**
-   * In the last hour, a {@code TableMachine} has thrown an exception, and the call was undone.
-   *
-   * @since 0.1.0
-   */
+  /** In the last hour, a {@code TableMachine} has thrown an exception, and the call was undone. */
   public static final String APPLY_FAILED = "APPLY_FAILED";
 
   /**
    * The handlers of some timers of a {@code TableMachine} have thrown, or the timers are scheduled
    * for {@code Long.MAX_VALUE}. Those timers do not fire, and wait for a command.
-   *
-   * @since 0.1.0
    */
   public static final String TIMERS_PARKED = "TIMERS_PARKED";
 
-  /**
-   * The tables of this process take so much of the heap that it may fill up.
-   *
-   * @since 0.1.0
-   */
+  /** The tables of this process take so much of the heap that it may fill up. */
   public static final String LARGE_STATE = "LARGE_STATE";
 
   /**
    * This node leads, but the rows of an outbox wait. Their consumer fails, does not return or is
    * missing on this node; or no majority confirms the rows; or their removal fails; or none has
    * been delivered for a minute.
-   *
-   * @since 0.1.0
    */
   public static final String DELIVERY_FAILED = "DELIVERY_FAILED";
 
@@ -170,8 +140,6 @@ public final class NodeWarning {
    * an operator has chosen it. A slow disk can cause a handover sooner, without the warning. A
    * higher priority keeps a distant member as the leader, but not one with a slow disk or with
    * pauses.
-   *
-   * @since 0.1.0
    */
   public static final String SLOW_LEADER = "SLOW_LEADER";
 
@@ -182,8 +150,6 @@ public final class NodeWarning {
    *
    * <p>A member that lags leads only if no other member can. Only its own status shows how much it
    * has yet to apply.
-   *
-   * @since 0.1.0
    */
   public static final String LAGGING_PEER = "LAGGING_PEER";
 
@@ -191,16 +157,12 @@ public final class NodeWarning {
    * This node leads, and the writers have been {@linkplain NodeDetails#pacingMember slowed} for a
    * minute, so that the member {@link #peer} catches up or keeps up. The message says how slow that
    * member is. This node stays ready.
-   *
-   * @since 0.1.0
    */
   public static final String WRITERS_PACED = "WRITERS_PACED";
 
   /**
    * This node cannot carry out an {@linkplain PaxosNode#erase erasure}, so deleted data stays in
    * its files. It stays ready, and keeps trying.
-   *
-   * @since 0.1.0
    */
   public static final String NOT_ERASED = "NOT_ERASED";
 
@@ -208,24 +170,16 @@ public final class NodeWarning {
    * The tables of this member or of another have reached {@code tables.max-bytes} or nearly filled
    * the heap or the disk, so this member {@linkplain ErrorCodes#STATE_FULL rejects} the commands
    * that would add to them. It stays ready.
-   *
-   * @since 0.1.0
    */
   public static final String STATE_FULL = "STATE_FULL";
 
-  /**
-   * Timers of a {@code TableMachine} become due faster than they fire, so some fire late.
-   *
-   * @since 0.1.0
-   */
+  /** Timers of a {@code TableMachine} become due faster than they fire, so some fire late. */
   public static final String TIMERS_OVERDUE = "TIMERS_OVERDUE";
 
   /**
    * A timer of a {@code TableMachine} has been due for a minute without advancing. It schedules
    * itself again for a time that has passed, or its handler cannot keep up. Commands keep at least
    * half of the time, but later timers may wait.
-   *
-   * @since 0.1.0
    */
   public static final String TIMER_STALLED = "TIMER_STALLED";
 
@@ -233,16 +187,12 @@ public final class NodeWarning {
    * A migration of a {@code TableMachine} does not get on: its function throws for a row, a step
    * was skipped, the tables are full, or a lagging member or an overload has held it up for a
    * minute. The cluster serves as usual, and no row is lost.
-   *
-   * @since 0.1.0
    */
   public static final String MIGRATION_STALLED = "MIGRATION_STALLED";
 
   /**
    * The replicas beside a witness have different states, and no majority of them agrees. The node
    * is not ready, and {@linkplain ErrorCodes#STATE_DISPUTED rejects} requests.
-   *
-   * @since 0.1.0
    */
   public static final String STATE_DISPUTED = "STATE_DISPUTED";
 

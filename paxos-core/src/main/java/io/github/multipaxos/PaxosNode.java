@@ -224,8 +224,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * reserve above {@link PaxosConfig#maxPendingOperations}. Use it for the few cheap operations
    * that keep a service alive, such as keep-alives and health checks. Many of them delay
    * everything. All other methods, {@link #close} too, act on this node.
-   *
-   * @since 0.1.0
    */
   public PaxosNode<C, R> urgent() {
     return new PaxosNode<>(node, timeout, startWarnings, ownWarnings, closeStatus, true);
@@ -298,8 +296,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   /**
    * Erases with the {@linkplain ErasureOptions#defaults default options}; see {@link
    * #erase(ErasureOptions)}.
-   *
-   * @since 0.1.0
    */
   public CompletableFuture<Erasure> erase() {
     return erase(ErasureOptions.defaults());
@@ -319,8 +315,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * future fails with a {@link RejectedException} if nothing was begun, and with an {@link
    * OutcomeUnknownException} if this node stops, or the request is not chosen in time. It is always
    * safe to call again.
-   *
-   * @since 0.1.0
    */
   public CompletableFuture<Erasure> erase(ErasureOptions options) {
     Objects.requireNonNull(options, "options");
@@ -645,8 +639,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * <p>The name of the cluster gets the prefix {@code _development.}, so a directory opens only
      * in the way in which it was founded. A backup can be restored under another name, as an
      * ordinary cluster. For the groups of a host, give the setting to the host.
-     *
-     * @since 0.1.0
      */
     public Builder<C, R> development() {
       this.isDevelopment = true;
@@ -701,8 +693,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      *       if all connections are reset. If a link is silent for half of the election timeout,
      *       other members relay the messages. Relaying is slower, so repair the link.
      * </ul>
-     *
-     * @since 0.1.0
      */
     public Builder<C, R> suspectSilence(boolean isSuspected) {
       this.suspectsSilence = isSuspected;
@@ -716,7 +706,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * member. Each erasure writes two snapshots; a cluster without commands does nothing.
      *
      * @throws IllegalArgumentException if the time is negative, or below a second but not zero
-     * @since 0.1.0
      */
     public Builder<C, R> eraseAfter(Duration time) {
       if (!required(time, "eraseAfter(…)").isZero() && time.toSeconds() < 1) {
@@ -818,8 +807,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * replaces the store's content</b> with what its snapshots and log hold, which is nothing in a
      * new cluster. Commands are then applied as with {@link PaxosConfig#applyApart}. Call it on
      * every member but witnesses.
-     *
-     * @since 0.1.0
      */
     public Builder<C, R> diskState(DiskState store) {
       this.diskState = required(store, "diskState(…)");
@@ -848,7 +835,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      *
      * @param names such as {@code 812-3f9c01d2a47be650}; several with commas, or none
      * @throws IllegalArgumentException if a name is malformed
-     * @since 0.1.0
      */
     public Builder<C, R> skipCommands(String names) {
       this.skipped = CommandName.parseAll(required(names, "skipCommands(…)"));
@@ -867,7 +853,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * because it leaves some of the library's codes to other log lines.
      *
      * @param warnings called by any thread, so it must not block or read the state
-     * @since 0.1.0
      */
     public Builder<C, R> warnings(Supplier<List<NodeWarning>> warnings) {
       Supplier<List<NodeWarning>> earlier = ownWarnings;

@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A command that was chosen but never applied, because an operator had the cluster {@linkplain
  * PaxosNode.Builder#skipCommands skip} it. Immutable. Later releases may add methods.
- *
- * @since 0.1.0
  */
 public final class SkippedCommand {
 

@@ -11,11 +11,7 @@ import java.io.OutputStream;
 @FunctionalInterface
 public interface Snapshot {
 
-  /**
-   * What a state machine always returns if a {@link DiskState} holds all of its state.
-   *
-   * @since 0.1.0
-   */
+  /** What a state machine always returns if a {@link DiskState} holds all of its state. */
   Snapshot NONE = out -> {};
 
   /**

@@ -108,8 +108,6 @@ public interface StateMachine<C, R> {
    * <p>The node asks again after each call of {@code digest}. A digest that covers an earlier
    * state, because hashing takes long, can thus name that state here. Only equal numbers are
    * compared.
-   *
-   * @since 0.1.0
    */
   default int digestOnlyVersion() {
     return digestVersion();
@@ -148,8 +146,6 @@ public interface StateMachine<C, R> {
    *
    * <p>A new cluster begins at this version or a later one. If that fails because a first member is
    * down, commands are rejected until the cluster has been upgraded.
-   *
-   * @since 0.1.0
    */
   default int oldestCommandVersion() {
     return 1;

@@ -9,8 +9,6 @@ import java.util.Objects;
 /**
  * Counts that describe the state of one replica, and contain none of its data. Immutable. Later
  * releases may add methods.
- *
- * @since 0.1.0
  */
 public final class StateStatistics {
 
@@ -78,11 +76,7 @@ public final class StateStatistics {
         tables, indexes, failures, snapshotBytes, store, migrations, requests);
   }
 
-  /**
-   * Returns a copy with other {@link #indexes}.
-   *
-   * @since 0.1.0
-   */
+  /** Returns a copy with other {@link #indexes}. */
   public StateStatistics withIndexes(List<TableSize> indexes) {
     return new StateStatistics(
         tables, indexes, failures, snapshotBytes, store, migrations, requests);
@@ -111,8 +105,6 @@ public final class StateStatistics {
   /**
    * Returns the sizes of the indexes, which those of the tables do not include. The name of each is
    * that of its table, a dot, and its own.
-   *
-   * @since 0.1.0
    */
   public List<TableSize> indexes() {
     return indexes;
@@ -127,11 +119,7 @@ public final class StateStatistics {
     return failures;
   }
 
-  /**
-   * Returns a copy with other {@link #migrations}.
-   *
-   * @since 0.1.0
-   */
+  /** Returns a copy with other {@link #migrations}. */
   public StateStatistics withMigrations(List<MigrationProgress> migrations) {
     return new StateStatistics(
         tables, indexes, failures, snapshotBytes, store, migrations, requests);
@@ -140,8 +128,6 @@ public final class StateStatistics {
   /**
    * Returns the migrations of a {@code TableMachine} in the order in which they run, also the
    * finished ones whose code has been deleted.
-   *
-   * @since 0.1.0
    */
   public List<MigrationProgress> migrations() {
     return migrations;
@@ -155,8 +141,6 @@ public final class StateStatistics {
   /**
    * Returns these statistics with another {@link #store}, {@link #diskBytes} and {@link
    * #lastRestore}.
-   *
-   * @since 0.1.0
    */
   public StateStatistics withStore(String store, long diskBytes, Duration lastRestore) {
     return new StateStatistics(
@@ -176,8 +160,6 @@ public final class StateStatistics {
 
   /**
    * Returns these statistics with other {@link #diskStalls} and {@link #pendingCompactionBytes}.
-   *
-   * @since 0.1.0
    */
   public StateStatistics withDiskBacklog(Duration diskStalls, long pendingCompactionBytes) {
     return new StateStatistics(
@@ -198,18 +180,12 @@ public final class StateStatistics {
   /**
    * Returns where the tables are: {@code heap} or {@code disk}. It is empty for a state without
    * tables.
-   *
-   * @since 0.1.0
    */
   public String store() {
     return store.name;
   }
 
-  /**
-   * Returns the size of the files of tables on disk, without the log and the snapshots.
-   *
-   * @since 0.1.0
-   */
+  /** Returns the size of the files of tables on disk, without the log and the snapshots. */
   public long diskBytes() {
     return store.diskBytes;
   }
@@ -218,8 +194,6 @@ public final class StateStatistics {
    * Returns for how long tables on disk have waited since the start, because their flushes or
    * compactions were behind, or because they could not open a file. Waits of several threads add
    * up.
-   *
-   * @since 0.1.0
    */
   public Duration diskStalls() {
     return store.diskStalls;
@@ -227,8 +201,6 @@ public final class StateStatistics {
 
   /**
    * Returns an estimate of the bytes that the compactions of tables on disk have yet to rewrite.
-   *
-   * @since 0.1.0
    */
   public long pendingCompactionBytes() {
     return store.pendingCompactionBytes;
@@ -236,8 +208,6 @@ public final class StateStatistics {
 
   /**
    * Returns how long the last restore of the tables took; zero if there was none since the start.
-   *
-   * @since 0.1.0
    */
   public Duration lastRestore() {
     return store.lastRestore;

@@ -111,11 +111,7 @@ public final class Timers<K extends Comparable<? super K>> {
     return byKey.size();
   }
 
-  /**
-   * Returns a copy of all deadlines, in the order of their keys.
-   *
-   * @since 0.1.0
-   */
+  /** Returns a copy of all deadlines, in the order of their keys. */
   public Map<K, Long> deadlinesMillis() {
     Map<K, Long> deadlines = new LinkedHashMap<>();
     byKey.forEach((key, timer) -> deadlines.put(key, timer.atMillis()));

@@ -5,8 +5,6 @@
  * io.github.multipaxos.PaxosNode#builder}, start one node on each machine, and call {@code propose}
  * and {@code read} on any of them. Operations fail in two ways, and your code should handle them
  * differently: see {@link io.github.multipaxos.PaxosException}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos;

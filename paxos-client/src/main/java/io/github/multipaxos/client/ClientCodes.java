@@ -57,8 +57,6 @@ public final class ClientCodes {
    * The command is {@linkplain RefusedException refused}, because its idempotency key was first
    * used with another command, which has run. Repeat exactly that command to get its outcome, and
    * give each further operation its own key.
-   *
-   * @since 0.1.0
    */
   public static final String KEY_REUSED = "KEY_REUSED";
 
@@ -68,8 +66,6 @@ public final class ClientCodes {
    * deployment. So the outcome of the operation is unknown, with the reason {@code RESULT_LOST}. A
    * repeat gets the same answer, and under a new key the same operation would run twice. So first
    * read the state, to learn what the first command did.
-   *
-   * @since 0.1.0
    */
   public static final String KEY_USED = "KEY_USED";
 

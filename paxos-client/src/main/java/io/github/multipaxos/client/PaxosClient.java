@@ -105,8 +105,6 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
   /**
    * Applies a command like {@link #exec(Object)}, and returns its own type of result. A command of
    * another service fails only at run time.
-   *
-   * @since 0.1.0
    */
   // The members have checked that the command returns a T. A request is never a lambda.
   @SuppressWarnings({"unchecked", "overloads"})
@@ -149,7 +147,6 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
    * @param key 1 to 255 characters. All clients of a group share the keys, so let it begin with the
    *     tenant, and make the rest random
    * @param retention for how long after its first use the cluster knows the key; at most 30 days
-   * @since 0.1.0
    */
   default <T extends @Nullable Object> CompletableFuture<T> call(
       String key, Duration retention, Command<?, T> command) {
@@ -161,8 +158,6 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
   /**
    * Runs a linearizable query with the {@linkplain ClientOptions#timeout default timeout}, and
    * returns its own type of result.
-   *
-   * @since 0.1.0
    */
   @SuppressWarnings("overloads") // a request is never a lambda
   default <T extends @Nullable Object> CompletableFuture<T> call(Query<?, T> query) {
@@ -182,8 +177,6 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
   /**
    * Runs a query like {@link #query(Consistency, Object, Duration)}, and returns its own type of
    * result.
-   *
-   * @since 0.1.0
    */
   @SuppressWarnings("unchecked") // the members have checked that the query returns a T
   default <T extends @Nullable Object> CompletableFuture<Answer<T>> call(

@@ -41,7 +41,6 @@ public final class RefusedException extends RuntimeException implements Coded {
    * Creates an exception with the code {@link ClientCodes#INVALID}.
    *
    * @param message what the caller is told
-   * @since 0.1.0
    */
   public RefusedException(String message) {
     this(message, false, null);
@@ -101,7 +100,6 @@ public final class RefusedException extends RuntimeException implements Coded {
    *
    * @param pause by the replicated clock; it is rounded to at least one millisecond
    * @throws IllegalArgumentException if the pause is not positive
-   * @since 0.1.0
    */
   public RefusedException withRetryAfter(Duration pause) {
     if (pause.isNegative() || pause.isZero()) {
@@ -111,11 +109,7 @@ public final class RefusedException extends RuntimeException implements Coded {
     return new RefusedException(getMessage(), isDenied, code, pause);
   }
 
-  /**
-   * Returns the pause that {@link #withRetryAfter} was given. It is empty in a remote client.
-   *
-   * @since 0.1.0
-   */
+  /** Returns the pause that {@link #withRetryAfter} was given. It is empty in a remote client. */
   public Optional<Duration> retryAfter() {
     return Optional.ofNullable(retryAfter);
   }

@@ -120,7 +120,6 @@ public final class Service<C, R, E> {
    * timeout of at least one second.
    *
    * @param urgent selects them. It must be quick and thread-safe, and must not read the state
-   * @since 0.1.0
    */
   public Service<C, R, E> withUrgent(Predicate<? super C> urgent) {
     return new Service<>(name, requests, replies, events, validator, versions, urgent);
@@ -128,8 +127,6 @@ public final class Service<C, R, E> {
 
   /**
    * Returns whether a request is {@linkplain #withUrgent urgent}; false if the predicate throws.
-   *
-   * @since 0.1.0
    */
   public boolean isUrgent(C request) {
     try {

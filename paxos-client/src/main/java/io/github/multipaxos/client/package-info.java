@@ -1,8 +1,6 @@
 /**
  * One interface by which a process proposes, reads and watches, whether it is a member of the
  * cluster or not: {@link io.github.multipaxos.client.PaxosClient}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.client;

@@ -44,7 +44,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the state machine
  * @param <T> the result: a record, a scalar, a collection, an {@code Optional} or {@code Void}
- * @since 0.1.0
  */
 public interface Command<M, T extends @Nullable Object> {
 

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the type of the state
  * @param <T> the result: a record, a scalar, a collection, an {@code Optional} or {@code Void}
- * @since 0.1.0
  */
 public interface Query<S, T extends @Nullable Object> {
 

@@ -1,8 +1,4 @@
-/**
- * Requests of a {@code TableMachine} that have their own handler and their own type of result.
- *
- * @since 0.1.0
- */
+/** Requests of a {@code TableMachine} that have their own handler and their own type of result. */
 @NullMarked
 package io.github.multipaxos.request;
 

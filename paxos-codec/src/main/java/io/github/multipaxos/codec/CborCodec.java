@@ -167,7 +167,6 @@ public final class CborCodec<T> implements Codec<T> {
    * to it that {@code T} is that type.
    *
    * @throws IllegalArgumentException if one of the classes is not supported
-   * @since 0.1.0
    */
   public static <T> Codec<T> ofType(Type type, Converter<?>... converters) {
     return new CborCodec<>(

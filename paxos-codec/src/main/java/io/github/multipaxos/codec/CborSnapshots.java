@@ -166,7 +166,6 @@ public final class CborSnapshots<T> {
    * when its entry is stored, and subtract it when that is replaced or removed.
    *
    * @throws IllegalArgumentException if the value cannot be stored
-   * @since 0.1.0
    */
   public long digest(T value) {
     return hash(captureToHash(value), ValuePath.Order.CANONICAL, /* isSharing= */ true);

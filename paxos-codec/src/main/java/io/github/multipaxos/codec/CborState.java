@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Instances are thread-safe. A state must not change during a call that it is passed to.
  *
  * @param <S> the type of the state
- * @since 0.1.0
  */
 public final class CborState<S> {
 
@@ -106,8 +105,6 @@ public final class CborState<S> {
    * and of the records in it, but not the elements of collections, wrappers, or maps and sets of
    * more than 32 keys, nor a record whose constructor copies or alters a component. All other
    * objects stay.
-   *
-   * @since 0.1.0
    */
   @SuppressWarnings("unchecked") // a record is replaced only by one of its class
   public S adopt(S next, S previous) {
@@ -152,7 +149,6 @@ public final class CborState<S> {
    * #unordered} collection.
    *
    * @param unordered gets the path of the first one, if there is any
-   * @since 0.1.0
    */
   public long size(S state, Consumer<String> unordered) {
     unordered(state, Long.MAX_VALUE).ifPresent(unordered);
@@ -192,7 +188,6 @@ public final class CborState<S> {
    * Copies the state, so that another thread can hash it and check that a restore brings it back.
    *
    * @throws IllegalArgumentException if the state cannot be stored
-   * @since 0.1.0
    */
   public StateSample sample(S state) {
     return snapshots.sample(state);
@@ -225,7 +220,6 @@ public final class CborState<S> {
    * a {@code keySet}. A restored state has a copy there.
    *
    * @param limit about how many entries to look at
-   * @since 0.1.0
    */
   public Optional<String> view(S state, long limit) {
     return StateWalk.view(snapshots.stored(), state, limit).map(path -> name + path);

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * docs/reference/dump-and-export.md lists all forms.
  *
  * <p>Instances are immutable and thread-safe.
- *
- * @since 0.1.0
  */
 public final class CborView {
 

@@ -37,8 +37,6 @@ import java.lang.annotation.Target;
  *   <li>On a component of the state itself, it hides that whole table or cell, with its keys.
  *   <li>While a migration moves a secret to another component or table, mask the old place too.
  * </ul>
- *
- * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -34,8 +34,6 @@ public @interface RemovedComponents {
    * The names of removed tables and deadlines whose rows are deleted on purpose. They need not be
    * listed under {@link #value} too. Keep a name here for as long as any snapshot, log or backup
    * has rows of that table.
-   *
-   * @since 0.1.0
    */
   String[] discard() default {};
 }

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A copy of a state that {@link CborState#sample} has taken. The state may change meanwhile. Each
  * method takes time in proportion to its size, and may be called by any thread.
- *
- * @since 0.1.0
  */
 public final class StateSample {
 

@@ -10,8 +10,6 @@
  * <p>The rules that this package cites are in {@code docs/internals/names.md}, {@code
  * docs/internals/tables.md}, {@code docs/internals/bounds.md} and {@code
  * docs/internals/releases.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.codec;

@@ -7,7 +7,6 @@ import java.util.Optional;
  * that of a {@link Table}: to change it, set it again.
  *
  * @param <V> the type of the value
- * @since 0.1.0
  */
 public interface Cell<V> {
 

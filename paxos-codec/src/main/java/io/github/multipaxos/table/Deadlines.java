@@ -33,7 +33,6 @@ import java.util.OptionalLong;
  * over for ten seconds, the replicas show the warning {@code TIMERS_OVERDUE}.
  *
  * @param <K> the type of the keys, which are those of a {@link Table}
- * @since 0.1.0
  */
 public interface Deadlines<K> {
 

@@ -81,7 +81,6 @@ import java.util.NavigableMap;
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
- * @since 0.1.0
  */
 public interface Table<K, V> extends NavigableMap<K, V> {
 
@@ -105,7 +104,6 @@ public interface Table<K, V> extends NavigableMap<K, V> {
    * @throws IllegalArgumentException if the state machine has not declared the index for this
    *     table, or if its values cannot begin in this way
    * @throws UnsupportedOperationException if this is a range or another view
-   * @since 0.1.0
    */
   default <I> Table<Indexed<I, K>, V> by(Index<? super V, I> index, Object... prefix) {
     throw withoutIndexes();
@@ -116,7 +114,6 @@ public interface Table<K, V> extends NavigableMap<K, V> {
    * below {@code to}.
    *
    * @throws IllegalArgumentException if {@code from} comes after {@code to}
-   * @since 0.1.0
    */
   default <I> Table<Indexed<I, K>, V> between(Index<? super V, I> index, I from, I to) {
     throw withoutIndexes();
@@ -125,8 +122,6 @@ public interface Table<K, V> extends NavigableMap<K, V> {
   /**
    * Returns a view like {@link #by}, of the rows that an index lacks because its function has
    * thrown.
-   *
-   * @since 0.1.0
    */
   default Table<K, V> unindexed(Index<? super V, ?> index) {
     throw withoutIndexes();
@@ -144,7 +139,6 @@ public interface Table<K, V> extends NavigableMap<K, V> {
    *
    * @throws IllegalArgumentException if no such migration is declared, or this is a view of an
    *     index
-   * @since 0.1.0
    */
   default boolean hasMigrated(int version, K key) {
     throw new UnsupportedOperationException("only a table of the state has migrations");
@@ -156,7 +150,6 @@ public interface Table<K, V> extends NavigableMap<K, V> {
    *
    * @throws IllegalArgumentException if no such migration is declared, or this is a view of an
    *     index
-   * @since 0.1.0
    */
   default boolean hasMigratedAll(int version) {
     throw new UnsupportedOperationException("only a table of the state has migrations");

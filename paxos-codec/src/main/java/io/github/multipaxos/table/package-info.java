@@ -3,8 +3,6 @@
  * change, so it can undo a command that fails.
  *
  * <p>Applications use these interfaces and do not implement them. Later releases may add methods.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.table;

@@ -200,7 +200,6 @@ public final class EnlistingDataSource implements DataSource {
    * two, Spring Boot derives a data source for migrations that have a user of their own.
    *
    * @throws IllegalStateException if the {@code XADataSource} does not tell it
-   * @since 0.1.0
    */
   public String getUrl() {
     String url = resource.setting("getUrl", "getURL");
@@ -216,20 +215,12 @@ public final class EnlistingDataSource implements DataSource {
     return told;
   }
 
-  /**
-   * Returns the user of the {@code XADataSource}, or null if it tells none.
-   *
-   * @since 0.1.0
-   */
+  /** Returns the user of the {@code XADataSource}, or null if it tells none. */
   public @Nullable String getUsername() {
     return resource.setting("getUser", "getUsername");
   }
 
-  /**
-   * Returns the password of the {@code XADataSource}, or null if it tells none.
-   *
-   * @since 0.1.0
-   */
+  /** Returns the password of the {@code XADataSource}, or null if it tells none. */
   public @Nullable String getPassword() {
     return resource.setting("getPassword");
   }

@@ -99,7 +99,6 @@ public final class JakartaTransactions
    * @param isolation a level of {@link java.sql.Connection}, or {@code TRANSACTION_NONE} for that
    *     of each data source
    * @param isReadOnly whether to refuse changes, with the drivers of PostgreSQL and MySQL
-   * @since 0.1.0
    */
   public void begin(int isolation, boolean isReadOnly)
       throws NotSupportedException, SystemException {

@@ -70,8 +70,6 @@
  * the restore is therefore finished only if its decision "commit" has survived. The others are
  * listed with the note {@code foreign}. If you restore a database or a participant from a backup,
  * the transactions since that backup are no longer atomic.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.commit;

@@ -52,8 +52,6 @@ public final class Election {
   /**
    * Works like {@link #campaign(String, LeaderTask)}, and reports each attempt that fails, such as
    * one that the servers deny. The candidate stands again a second later, unless it is closed.
-   *
-   * @since 0.1.0
    */
   public Registration campaign(String value, LeaderTask task, Consumer<Throwable> onFailure) {
     Request request = Permits.with(template, template.getAcquire().toBuilder().setValue(value));

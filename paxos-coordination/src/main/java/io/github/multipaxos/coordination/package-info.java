@@ -1,8 +1,6 @@
 /**
  * Fenced locks, semaphores, elections, configuration and ids. Begin with {@link
  * io.github.multipaxos.coordination.Coordination}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.coordination;

@@ -21,11 +21,7 @@ public record Forward(Ballot ballot, List<Command> commands) implements Message.
     commands = CommandList.copyOf(commands);
   }
 
-  /**
-   * Returns {@link #commands}, with access to their flat form.
-   *
-   * @since 0.1.0
-   */
+  /** Returns {@link #commands}, with access to their flat form. */
   public CommandList commandList() {
     return (CommandList) commands;
   }

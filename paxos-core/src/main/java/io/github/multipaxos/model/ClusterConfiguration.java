@@ -126,8 +126,6 @@ public record ClusterConfiguration(
   /**
    * Returns the random number that tells this cluster from all others, also from those with the
    * same name; 0 until the cluster is upgraded (level 3). It never changes.
-   *
-   * @since 0.1.0
    */
   public long clusterId() {
     return hasIdLevel() ? (request.boot() & ~LOWER_HALF) | request.sequence() >>> 32 : 0;
@@ -136,8 +134,6 @@ public record ClusterConfiguration(
   /**
    * Returns the id of the latest membership request that took effect; {@link #NO_REQUEST} if there
    * is none.
-   *
-   * @since 0.1.0
    */
   public CommandId lastRequest() {
     return hasIdLevel()
@@ -149,8 +145,6 @@ public record ClusterConfiguration(
   /**
    * Returns a copy with the given {@link #clusterId}; this configuration if its feature level has
    * no ids.
-   *
-   * @since 0.1.0
    */
   public ClusterConfiguration withClusterId(long id) {
     if (!hasIdLevel()) {

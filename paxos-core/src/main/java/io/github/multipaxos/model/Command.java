@@ -21,8 +21,6 @@ public record Command(CommandId id, Bytes payload) {
 
   /**
    * Returns the sum of {@link #bytes()} over commands whose payloads have the given total length.
-   *
-   * @since 0.1.0
    */
   public static long bytes(int commands, long payloadBytes) {
     return (long) commands * OVERHEAD_BYTES + payloadBytes;

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #get} creates objects for each command; {@link #runs} and {@link #encoded} do not. A
  * custom log or transport writes {@link #encoded} if the list {@linkplain #staysFlat stays flat},
  * and otherwise what its earlier releases can read.
- *
- * @since 0.1.0
  */
 public final class CommandList extends AbstractList<Command> implements RandomAccess {
   private final FlatCommands flat;

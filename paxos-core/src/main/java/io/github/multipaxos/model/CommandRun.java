@@ -6,8 +6,6 @@ import java.util.Objects;
 /**
  * A view of one or more adjacent commands of a {@link CommandList} that have the same origin and
  * boot count, and consecutive sequence numbers. It keeps the bytes of the whole list in memory.
- *
- * @since 0.1.0
  */
 public final class CommandRun {
   private final FlatCommands list;

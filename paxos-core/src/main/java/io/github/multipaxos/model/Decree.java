@@ -79,11 +79,7 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
       return commands;
     }
 
-    /**
-     * Returns {@link #commands}, with access to their flat form.
-     *
-     * @since 0.1.0
-     */
+    /** Returns {@link #commands}, with access to their flat form. */
     public CommandList commandList() {
       return commands;
     }

@@ -89,8 +89,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether a cluster that uses these versions sends, stores and hashes commands in their
    * {@linkplain CommandList flat form}.
-   *
-   * @since 0.1.0
    */
   public boolean hasFlatBatches() {
     return level >= FLAT_LEVEL;
@@ -99,8 +97,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether every member of a cluster that uses these versions can read a snapshot that has
    * the files of a state machine.
-   *
-   * @since 0.1.0
    */
   public boolean hasFileSnapshots() {
     return level >= FILES_LEVEL;
@@ -109,8 +105,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether the members of a cluster that uses these versions announce the names that their
    * codecs know.
-   *
-   * @since 0.1.0
    */
   public boolean hasNames() {
     return level >= NAMES_LEVEL;
@@ -119,8 +113,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether the members of a cluster that uses these versions compare their states part by
    * part, announce the names in their states too, and can read a snapshot that has nulls.
-   *
-   * @since 0.1.0
    */
   public boolean hasStateChecks() {
     return level >= STATE_LEVEL;
@@ -129,8 +121,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether every member of a cluster that uses these versions can read the wide requests
    * of sessions.
-   *
-   * @since 0.1.0
    */
   public boolean hasWideSessions() {
     return level >= WIDE_LEVEL;
@@ -139,8 +129,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether the snapshots of a cluster that uses these versions say which kind of state
    * machine has written them.
-   *
-   * @since 0.1.0
    */
   public boolean hasKinds() {
     return level >= KIND_LEVEL;
@@ -149,8 +137,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether the members of a cluster that uses these versions compare the order of the maps
    * and sets in their states.
-   *
-   * @since 0.1.0
    */
   public boolean hasOrderChecks() {
     return level >= KIND_LEVEL;
@@ -159,8 +145,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether every member of a cluster that uses these versions can read a snapshot in which
    * a text has half of a surrogate pair.
-   *
-   * @since 0.1.0
    */
   public boolean hasAnyText() {
     return level >= KIND_LEVEL;
@@ -169,8 +153,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether a node with these versions can erase, or whether the snapshots of a cluster
    * that uses them record who has yet to.
-   *
-   * @since 0.1.0
    */
   public boolean hasErasures() {
     return level >= ERASURE_LEVEL;
@@ -179,8 +161,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether the members of a cluster that uses these versions log that a state is full or
    * disputed, and make each timer of a table advance.
-   *
-   * @since 0.1.0
    */
   public boolean hasBounds() {
     return level >= BOUNDS_LEVEL;
@@ -189,8 +169,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether the members of a cluster that uses these versions compare the keys of their
    * tables across releases, and refuse a release that would drop the rows of a table.
-   *
-   * @since 0.1.0
    */
   public boolean hasReleaseChecks() {
     return level >= RELEASES_LEVEL;
@@ -199,8 +177,6 @@ public record Versions(int level, int commands) {
   /**
    * Returns whether the members of a cluster that uses these versions store one row for an
    * idempotency key, and none if its command is refused with a pause for a retry.
-   *
-   * @since 0.1.0
    */
   public boolean hasKeyRows() {
     return level >= KEY_ROWS_LEVEL;

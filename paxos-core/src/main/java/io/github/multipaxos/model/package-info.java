@@ -10,8 +10,6 @@
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
  * docs/internals/identity.md} and {@code docs/internals/comparing-states.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.model;

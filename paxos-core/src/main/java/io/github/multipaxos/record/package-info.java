@@ -2,8 +2,6 @@
  * The records that a node writes to its durable log. The log defines their format on disk.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.record;

@@ -44,8 +44,6 @@
  * register does not run that algorithm separately for each key. Instead, it writes a command to the
  * cluster's replicated log. The leader has already run the first phase for the whole log, so a
  * decision takes one round of messages instead of two.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.register;

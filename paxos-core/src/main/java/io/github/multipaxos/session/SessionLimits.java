@@ -106,8 +106,6 @@ public record SessionLimits(
    * Returns by how much the sequence number of a {@linkplain SessionRequest#wide wide} request may
    * exceed the acknowledged one: 64 times {@link #maxInFlightCommands}. Each result of a session
    * beyond {@code maxInFlightCommands} counts 224 bytes more against {@link #maxCachedBytes}.
-   *
-   * @since 0.1.0
    */
   public int maxWideCommands() {
     return WIDE_FACTOR * maxInFlightCommands;

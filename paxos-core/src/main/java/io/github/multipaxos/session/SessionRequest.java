@@ -63,8 +63,6 @@ public final class SessionRequest<C> {
    * Returns a request whose sequence number may exceed the acknowledged one by {@link
    * SessionLimits#maxWideCommands}. Propose it only once the cluster {@linkplain
    * io.github.multipaxos.model.Versions#hasWideSessions can read it}. A retry may have either form.
-   *
-   * @since 0.1.0
    */
   public static <C> SessionRequest<C> wide(long key, SessionCommand.Exec<C> command) {
     return new SessionRequest<>(key, Objects.requireNonNull(command, "command"), true);
@@ -93,11 +91,7 @@ public final class SessionRequest<C> {
     return Optional.ofNullable(command);
   }
 
-  /**
-   * Returns whether this request is {@linkplain #wide wide}.
-   *
-   * @since 0.1.0
-   */
+  /** Returns whether this request is {@linkplain #wide wide}. */
   public boolean isWide() {
     return isWide;
   }
@@ -105,18 +99,12 @@ public final class SessionRequest<C> {
   /**
    * Returns this request with the bytes that the application's codec has made of the command of an
    * {@code Exec}. They are proposed as they are, whatever has become of that command.
-   *
-   * @since 0.1.0
    */
   public SessionRequest<C> withEncoded(Bytes bytes) {
     return new SessionRequest<>(key, command, isWide, Objects.requireNonNull(bytes, "bytes"), turn);
   }
 
-  /**
-   * Returns what {@link #withEncoded} was given.
-   *
-   * @since 0.1.0
-   */
+  /** Returns what {@link #withEncoded} was given. */
   public Optional<Bytes> encoded() {
     return Optional.ofNullable(encoded);
   }

@@ -72,8 +72,6 @@
  * <p>{@link io.github.multipaxos.session.SessionLimits} holds the limits. A client that keeps
  * opening sessions can lock all other clients out, so let only trusted clients open sessions. A
  * session adds 30 bytes to each command in the log, and an owning session adds 39 bytes.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.session;

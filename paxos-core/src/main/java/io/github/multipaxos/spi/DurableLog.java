@@ -233,8 +233,6 @@ public interface DurableLog extends AutoCloseable {
    * Returns the store for small facts about this node, if the log has one. Called after {@link
    * #open}, by any thread. Without it, a node that restarts does not know which commands it had
    * applied, and cannot refuse to skip them.
-   *
-   * @since 0.1.0
    */
   default Optional<LocalFacts> facts() {
     return Optional.empty();
@@ -244,8 +242,6 @@ public interface DurableLog extends AutoCloseable {
    * Returns what removes every copy of old records, if the log can do that. Called after {@link
    * #open}, by any thread. Without it, an erasure only compacts the log, and its answer says that
    * old records may remain.
-   *
-   * @since 0.1.0
    */
   default Optional<LogEraser> eraser() {
     return Optional.empty();

@@ -34,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  * So to simulate a partition, cut every link between its two sides. If you count or drop messages
  * of one type, also check the message inside a {@code Relayed}. Dropping a member's messages leaves
  * its connection open, so stop a node instead to test your health checks and alerts.
- *
- * @since 0.1.0
  */
 @SuppressWarnings("deprecation") // the handshake calls these methods, so that overrides see it
 public abstract class ForwardingTransport implements Transport, Transport.Receiver {

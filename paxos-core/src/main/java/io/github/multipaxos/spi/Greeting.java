@@ -4,8 +4,6 @@ package io.github.multipaxos.spi;
  * What one side of a {@link Meeting} tells the other: who it is, why it refuses, or how far its log
  * reaches. A transport sends the bytes as they are and never looks into them, so a later release
  * can add to a greeting without a change of the transport. Immutable.
- *
- * @since 0.1.0
  */
 public final class Greeting {
 

@@ -15,8 +15,6 @@ import java.util.Objects;
  * called it. Two nodes therefore have two {@link Meeting}s, and each node sends its messages on the
  * connection of its own call. When both meetings are open, the transport reports {@link
  * Transport.Receiver#connected}. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class Handshake {
 

@@ -8,8 +8,6 @@ import java.util.Optional;
  * Called by any thread.
  *
  * <p>A name has 1 to 32 lower-case letters, digits or hyphens.
- *
- * @since 0.1.0
  */
 public interface LocalFacts {
 

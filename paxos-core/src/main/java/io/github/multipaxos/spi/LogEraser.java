@@ -11,8 +11,6 @@ import java.util.concurrent.CompletableFuture;
  * removes the older ones, compacts the log, and calls {@link #eraseSealed} until that returns true.
  * After a restart it begins again with {@code seal}. The thread that compacts makes all calls, and
  * they may block on disk I/O.
- *
- * @since 0.1.0
  */
 public interface LogEraser {
 

@@ -7,8 +7,6 @@ import java.util.Optional;
  * One node's side of the {@link Handshake} on one connection. A meeting that is refused is over:
  * the caller tries again later, with a new connection. Only the library implements this interface.
  * Its methods never block, and may be called by any thread.
- *
- * @since 0.1.0
  */
 public interface Meeting {
 

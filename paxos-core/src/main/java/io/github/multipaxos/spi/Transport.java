@@ -116,8 +116,6 @@ public interface Transport extends AutoCloseable {
    * Returns whether this transport exchanges the ids of clusters when it connects, as every
    * transport does that uses the {@link Handshake}. With such a transport, a new cluster is
    * upgraded before it is ready, so that it has an id. May be called before {@link #start}.
-   *
-   * @since 0.1.0
    */
   default boolean exchangesClusterIds() {
     return false;
@@ -162,7 +160,6 @@ public interface Transport extends AutoCloseable {
      * @param self the argument of {@code start}
      * @param address the {@code host:port} at which peers can call this node; empty if it has none
      * @param peers the argument of {@code start}
-     * @since 0.1.0
      */
     default Handshake handshake(Identity self, String address, PeerMemory peers) {
       return new Handshake(self, address, peers, this);
@@ -172,8 +169,6 @@ public interface Transport extends AutoCloseable {
      * Called by the {@link #handshake} when it accepts a voter whose configuration names this
      * node's data directory as that of a voter too (rule N12). No transport calls this method; a
      * wrapper forwards it.
-     *
-     * @since 0.1.0
      */
     default void namedBy(NodeId peer) {}
 
@@ -230,7 +225,6 @@ public interface Transport extends AutoCloseable {
      * does not report that refusal as {@link #rejected}, and tries again. It still reports the
      * refusal of a copy or of an old release. Called by any thread.
      *
-     * @since 0.1.0
      * @deprecated Use {@link #handshake}, which calls this method.
      */
     @Deprecated
@@ -243,7 +237,6 @@ public interface Transport extends AutoCloseable {
      * each peer when it connects, and refuses a peer that has another id, unless one of the two is
      * 0 (rule N11). Called by any thread.
      *
-     * @since 0.1.0
      * @deprecated Use {@link #handshake}, which calls this method.
      */
     @Deprecated
@@ -257,7 +250,6 @@ public interface Transport extends AutoCloseable {
      * first id, so {@link #clusterId} may change. The transport checks no other peer between
      * reading {@code clusterId} and this call.
      *
-     * @since 0.1.0
      * @deprecated Use {@link #handshake}, which calls this method.
      */
     @Deprecated
@@ -310,8 +302,6 @@ public interface Transport extends AutoCloseable {
      * <p>This is an optional hint. If the peer is the leader, and the links to the rest of a quorum
      * have stayed open, the node does not wait for the election timeout. A false hint can cost an
      * election, but no data.
-     *
-     * @since 0.1.0
      */
     default void gone(NodeId peer) {}
 

@@ -56,8 +56,6 @@
  *
  * <p>{@code paxos migrate} does not convert a log of your own. Read the old state with your old
  * program, and propose commands that rebuild it in a new cluster.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.spi;

@@ -208,7 +208,6 @@ public final class Settings {
    * their plain keys. The name may have any spelling that {@link #mayName} accepts.
    *
    * @throws IllegalArgumentException if two spellings in one source give a setting two values
-   * @since 0.1.0
    */
   public Settings group(String name) {
     return group(name, List.of());
@@ -219,7 +218,6 @@ public final class Settings {
    *
    * @param groups the groups of the host
    * @throws IllegalArgumentException also if a key may mean this group as well as another
-   * @since 0.1.0
    */
   public Settings group(String name, Collection<String> groups) {
     String prefix = SettingKeys.prefixOf(name);
@@ -244,8 +242,6 @@ public final class Settings {
   /**
    * Returns whether a key may name a group in this way. Letter case does not count, nor do {@code
    * .}, {@code _} and {@code -}, unless the spelling has some and divides digits otherwise.
-   *
-   * @since 0.1.0
    */
   public static boolean mayName(String spelt, String group) {
     return SettingKeys.mayName(spelt, group);
@@ -489,8 +485,6 @@ public final class Settings {
    * not given, such as {@code PAXOS_CLUSTER_NAME}. Each is reported once, also among the copies of
    * these settings. {@link #of}, {@link #read} and the start of a node or a client call this
    * method.
-   *
-   * @since 0.1.0
    */
   public void warnOfNearMisses(Consumer<String> log) {
     nearMisses.forEach(it -> it.tell(this, log));

@@ -3,8 +3,6 @@
  * durations and sizes, {@link io.github.multipaxos.text.TextFile text files}, {@link
  * io.github.multipaxos.text.Secret passwords}, and the {@link io.github.multipaxos.text.Settings
  * settings} of a node. Member lists are parsed by {@link io.github.multipaxos.model.Members#parse}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.text;

@@ -89,8 +89,6 @@ public final class Feed<E> {
    * Says that an event of the present command is missing, because it cannot be made. Every watch
    * gets a {@link Update.Gap} at the end of the slot. Call it only where {@link #publish} may be
    * called.
-   *
-   * @since 0.1.0
    */
   public void publishGap() {
     hasGap = isDriven;
@@ -177,20 +175,12 @@ public final class Feed<E> {
       feed.publishedBytes = 0;
     }
 
-    /**
-     * Reports that the calling thread leaves a slot unfinished, or continues such a slot.
-     *
-     * @since 0.1.0
-     */
+    /** Reports that the calling thread leaves a slot unfinished, or continues such a slot. */
     public void setApplying(boolean isApplying) {
       feed.applying = isApplying ? Thread.currentThread() : null;
     }
 
-    /**
-     * Reports that a call begins which may be {@linkplain #undoCall undone}.
-     *
-     * @since 0.1.0
-     */
+    /** Reports that a call begins which may be {@linkplain #undoCall undone}. */
     public void beforeCall() {
       feed.canUndo = true;
       feed.countBeforeCall = feed.published.size();
@@ -198,31 +188,19 @@ public final class Feed<E> {
       feed.hadGapBeforeCall = feed.hasGap;
     }
 
-    /**
-     * Drops the events since {@link #beforeCall}.
-     *
-     * @since 0.1.0
-     */
+    /** Drops the events since {@link #beforeCall}. */
     public void undoCall() {
       feed.published.subList(feed.countBeforeCall, feed.published.size()).clear();
       feed.publishedBytes = feed.bytesBeforeCall;
       feed.hasGap = feed.hadGapBeforeCall;
     }
 
-    /**
-     * Returns what drops the events that the present call publishes from now on.
-     *
-     * @since 0.1.0
-     */
+    /** Returns what drops the events that the present call publishes from now on. */
     public Runnable savepoint() {
       return new Savepoint(feed, feed.published.size(), feed.publishedBytes, feed.hasGap);
     }
 
-    /**
-     * Returns the estimated size of the events that the present slot has published so far.
-     *
-     * @since 0.1.0
-     */
+    /** Returns the estimated size of the events that the present slot has published so far. */
     public long publishedBytes() {
       return feed.publishedBytes;
     }

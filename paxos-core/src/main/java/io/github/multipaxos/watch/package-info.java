@@ -1,8 +1,6 @@
 /**
  * Watches: a state machine publishes events to a {@link io.github.multipaxos.watch.Feed}, and
  * subscribers receive them in the order of the log.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.watch;

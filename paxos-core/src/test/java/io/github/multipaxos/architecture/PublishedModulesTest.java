@@ -68,19 +68,6 @@ class PublishedModulesTest {
         .isSubsetOf(exported);
   }
 
-  @Test
-  void everyExportedPackageNamesItsFirstRelease() {
-    for (String module : find(MODULE, ROOT.resolve("pom.xml"))) {
-      if (isLibrary(module)) {
-        Path sources = ROOT.resolve(module).resolve("src/main/java");
-        for (String name : find(EXPORTED, sources.resolve("module-info.java"))) {
-          Path info = sources.resolve(name.replace('.', '/')).resolve("package-info.java");
-          assertThat(Sources.read(info)).as(name).contains("@since ");
-        }
-      }
-    }
-  }
-
   /** No thread of the library may wait for an appender. Applications may do as they like. */
   @Test
   void theLibraryGetsItsLoggersFromAsyncLogger() {

@@ -276,7 +276,6 @@ public final class PaxosHost implements AutoCloseable {
    * Starts one of several groups.
    *
    * @param <T> what the application keeps of the group, such as its node
-   * @since 0.1.0
    */
   @FunctionalInterface
   public interface Starter<T> {
@@ -303,7 +302,6 @@ public final class PaxosHost implements AutoCloseable {
    * @return the results of the starter, by name
    * @throws IllegalArgumentException as {@link #group} does, before any group starts
    * @throws IllegalStateException if called on a thread of the host
-   * @since 0.1.0
    */
   public <T> SortedMap<String, T> startGroups(Collection<String> names, Starter<T> starter)
       throws IOException {
@@ -347,8 +345,6 @@ public final class PaxosHost implements AutoCloseable {
   /**
    * Returns the size of the fleet, as this host has last read it; empty without the settings {@code
    * fleet.*}.
-   *
-   * @since 0.1.0
    */
   public OptionalInt fleetSize() {
     return options.fleet().stream().mapToInt(Fleet::size).findFirst();
@@ -357,8 +353,6 @@ public final class PaxosHost implements AutoCloseable {
   /**
    * Returns how many ids the running groups of this host have granted, as leaders, to hosts without
    * a directory. Each is a host that was added, or has lost its data.
-   *
-   * @since 0.1.0
    */
   public long grants() {
     return running.grants();

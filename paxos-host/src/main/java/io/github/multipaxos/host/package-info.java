@@ -2,8 +2,6 @@
  * Runs several replicated state machines in one process. Start with {@code PaxosHost}.
  *
  * <p>The rules that this package cites are in {@code docs/internals/hosts.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.host;

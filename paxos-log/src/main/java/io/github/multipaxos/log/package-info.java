@@ -46,8 +46,6 @@
  *
  * <p>Read {@code engine.LogOpening} first, which connects all parts, then {@code
  * engine.GroupCommit}, the path of every append.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.log;

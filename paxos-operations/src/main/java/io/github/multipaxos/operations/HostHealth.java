@@ -14,8 +14,6 @@ import io.github.multipaxos.host.PaxosHost;
  * running group has been ready once. A new group beside older ones does not count: it needs all
  * hosts, so a rolling restart that adds it must not wait for it. In a fleet, a host is also not
  * ready until it votes in every group that the fleet has founded.
- *
- * @since 0.1.0
  */
 // Only users of paxos-host call this; a transitive requirement would force it on all others.
 @SuppressWarnings("exports")

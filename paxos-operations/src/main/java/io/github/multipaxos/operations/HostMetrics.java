@@ -15,8 +15,6 @@ import io.micrometer.core.instrument.MeterRegistry;
  * host.
  *
  * <p>For a {@code Replica} that was started from settings, bind {@code replica.host()}.
- *
- * @since 0.1.0
  */
 // Only users of paxos-host call this; a transitive requirement would force it on all others.
 @SuppressWarnings("exports")

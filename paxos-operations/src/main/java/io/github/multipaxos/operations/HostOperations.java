@@ -15,8 +15,6 @@ import java.io.IOException;
  *   <li>the other paths of a node belong to the main group, and those that show it add a summary of
  *       all groups
  * </ul>
- *
- * @since 0.1.0
  */
 // Only users of paxos-host call this; a transitive requirement would force it on all others.
 @SuppressWarnings("exports")

@@ -18,8 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
  *
  * <p>It reads the replica that the client uses, so it also works without a quorum, and may then be
  * out of date. The metrics have no value while that replica does not answer.
- *
- * @since 0.1.0
  */
 // Only users of paxos-commit call this; a transitive requirement would force it on all others.
 @SuppressWarnings("exports")

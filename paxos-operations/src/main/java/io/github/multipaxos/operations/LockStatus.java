@@ -27,8 +27,6 @@ import java.util.concurrent.TimeoutException;
  *
  * <p>It reads the replica that the client uses, so it also works without a quorum, and may then be
  * out of date. The metrics have no value while that replica does not answer.
- *
- * @since 0.1.0
  */
 // Only users of paxos-coordination call this; a transitive requirement would force it on all.
 @SuppressWarnings("exports")

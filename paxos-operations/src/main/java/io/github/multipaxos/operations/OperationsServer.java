@@ -122,7 +122,6 @@ public final class OperationsServer implements AutoCloseable {
    *
    * @return stops the server unless it has been replaced. Run it after the start of that server,
    *     and also if the node's start throws
-   * @since 0.1.0
    */
   public static Runnable whileStarting(PaxosNode.Builder<?, ?> node, OperationsOptions options) {
     StartingRoutes starting = new StartingRoutes(BuilderAccess.progressOf(node));
@@ -236,8 +235,6 @@ public final class OperationsServer implements AutoCloseable {
    *
    * <p>The logger {@code io.github.multipaxos.operations.rows} notes each page that is read, with
    * its table and the client's address, and without any key or value.
-   *
-   * @since 0.1.0
    */
   public void showRows() {
     rows.switchOn();
@@ -255,8 +252,6 @@ public final class OperationsServer implements AutoCloseable {
    *
    * <p>The logger {@code io.github.multipaxos.operations.calls} notes each type of request with
    * each status at most every ten seconds, and never a key, a request or a result.
-   *
-   * @since 0.1.0
    */
   public void allowCalls() {
     calls.switchOn();
@@ -269,7 +264,6 @@ public final class OperationsServer implements AutoCloseable {
    *
    * @throws IllegalArgumentException if that password is too short, equals {@code status.password},
    *     or would restrict nobody because the settings have neither that password nor TLS
-   * @since 0.1.0
    */
   public void allowReaders(Settings settings) {
     access.setReadPassword(OperationsSettings.readPassword(settings));

@@ -5,8 +5,6 @@
  * it. Read {@link io.github.multipaxos.operations.OperationsServer} first.
  *
  * <p>The rules that this package cites are in {@code docs/internals/tables.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.operations;

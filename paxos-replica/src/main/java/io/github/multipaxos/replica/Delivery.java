@@ -32,7 +32,6 @@ import java.util.NavigableMap;
  * idle_in_transaction_session_timeout}, which ends the transaction of a frozen leader.
  *
  * @param <V> the type of the rows
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface Delivery<V> {

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * @param <T> what the application keeps of the group, such as its replica
- * @since 0.1.0
  */
 public final class FurtherGroup<T> {
 
@@ -37,7 +36,6 @@ public final class FurtherGroup<T> {
    *
    * @param name a name that {@link PaxosHost#group} accepts, other than {@code main}
    * @param starter runs on a thread of its own, so it cannot use the other groups
-   * @since 0.1.0
    */
   public static <T> FurtherGroup<T> of(String name, PaxosHost.Starter<T> starter) {
     return new FurtherGroup<>(name, starter);
@@ -49,7 +47,6 @@ public final class FurtherGroup<T> {
    * fails afterwards closes the group.
    *
    * @throws IllegalStateException if no start of a replica with this group has succeeded yet
-   * @since 0.1.0
    */
   public T get() {
     T result = started;

@@ -7,7 +7,6 @@ import io.github.multipaxos.Moment;
  *
  * @param <K> the type of the table's keys
  * @param <V> the type of its values
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface Migration<K, V> {

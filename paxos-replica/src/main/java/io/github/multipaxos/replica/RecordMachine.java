@@ -164,7 +164,6 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of the state
  * @param <C> the type of commands, and of the queries of clients
  * @param <R> the result type
- * @since 0.1.0
  */
 // No method is final, because a proxy of a subclass could not pass it on to its target.
 public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Object> {

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * report for people, which may quote a command.
  *
  * @param <S> the type of the state
- * @since 0.1.0
  */
 public final class Replay<S> {
 
@@ -79,11 +78,7 @@ public final class Replay<S> {
     }
   }
 
-  /**
-   * What one call has done to the row that a replay {@linkplain ReplayOptions#follow follows}.
-   *
-   * @since 0.1.0
-   */
+  /** What one call has done to the row that a replay {@linkplain ReplayOptions#follow follows}. */
   public static final class Change {
     private final Moment at;
     private final String cause;
@@ -185,8 +180,6 @@ public final class Replay<S> {
   /**
    * Returns the changes of the {@linkplain ReplayOptions#follow followed} row, in their order. They
    * begin where the log does, and leave out the calls that were undone.
-   *
-   * @since 0.1.0
    */
   public List<Change> changes() {
     return changes;

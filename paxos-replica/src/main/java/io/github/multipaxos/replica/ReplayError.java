@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
  * Says that a release must not be deployed on the data that {@link TestCluster#from} has replayed:
  * it cannot read the data, a command stops it, or it reaches another state. The message is the
  * whole report. The cause is the exception of the application, if there is one.
- *
- * @since 0.1.0
  */
 public final class ReplayError extends AssertionError {
 

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Says which part of a log {@link TestCluster#from(java.nio.file.Path, java.util.function.Supplier,
  * ReplayOptions) TestCluster.from} replays. Immutable.
- *
- * @since 0.1.0
  */
 public final class ReplayOptions {
 
@@ -72,7 +70,6 @@ public final class ReplayOptions {
    * follow(State::orders, 4711L)}.
    *
    * @param table returns a whole table of the state of a {@link TableMachine}
-   * @since 0.1.0
    */
   @SuppressWarnings("unchecked") // the state of another machine fails at the start of the replay
   public <S, K> ReplayOptions follow(Function<S, Table<K, ?>> table, K key) {

@@ -120,7 +120,6 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of the state
  * @param <C> the command type
  * @param <R> the result type
- * @since 0.1.0
  */
 public final class Replica<S, C, R> implements AutoCloseable {
 
@@ -243,7 +242,6 @@ public final class Replica<S, C, R> implements AutoCloseable {
    *
    * @throws IOException if a directory or a port cannot be used, or a restore fails
    * @throws IllegalArgumentException also if the name of a group is invalid or given twice
-   * @since 0.1.0
    */
   public static <S, C, R> Replica<S, C, R> start(
       RecordMachine<S, C, R> machine, Settings settings, FurtherGroup<?>... groups)
@@ -280,7 +278,6 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * closed until you call {@link #serve}.
    *
    * @throws IOException if the directory or a port cannot be used
-   * @since 0.1.0
    */
   public static <S, C, R> Replica<S, C, R> startWithoutServing(
       RecordMachine<S, C, R> machine, Settings settings) throws IOException {
@@ -292,7 +289,6 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * FurtherGroup...)}, but leaves the port for clients closed until you call {@link #serve}.
    *
    * @throws IOException if a directory or a port cannot be used, or a restore fails
-   * @since 0.1.0
    */
   public static <S, C, R> Replica<S, C, R> startWithoutServing(
       RecordMachine<S, C, R> machine, Settings settings, FurtherGroup<?>... groups)
@@ -311,7 +307,6 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * @throws IOException if the directory or a port cannot be used, or the witness has failed
    * @throws InterruptedException after an interrupt has closed the witness
    * @throws IllegalArgumentException if a setting is invalid, or is one of a fleet
-   * @since 0.1.0
    */
   public static void runWitness(String name, Settings settings, String... groups)
       throws IOException, InterruptedException {
@@ -523,7 +518,6 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * @return ends the delivery, which otherwise lasts until the replica is closed
    * @throws IllegalArgumentException if {@code outbox} does not return a declared outbox
    * @throws IllegalStateException if the table has a consumer on this replica already
-   * @since 0.1.0
    */
   @SuppressWarnings("unchecked") // the codec of a TableMachine takes this command too
   public <V> Registration deliver(
@@ -553,7 +547,6 @@ public final class Replica<S, C, R> implements AutoCloseable {
    *     without a session, after one batch or several
    * @throws IllegalArgumentException if {@code outbox} does not return a component of the state
    * @throws IllegalStateException if the table has a consumer on this replica already
-   * @since 0.1.0
    */
   public <V> Registration deliver(
       Function<? super S, ? extends Table<Long, V>> outbox,
@@ -627,7 +620,6 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * @throws IOException if the port cannot be used; the replica keeps running
    * @throws IllegalStateException if the replica was started in another way, serves already, or is
    *     closed
-   * @since 0.1.0
    */
   public synchronized void serve(Consumer<ClientServer.Builder<C>> port) throws IOException {
     Settings settings = unserved;

@@ -165,7 +165,6 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of the state
  * @param <C> the type of commands, and of the queries of clients
  * @param <R> the result type; {@code Object} if each request declares its own
- * @since 0.1.0
  */
 // No method is final, because a proxy of a subclass could not pass it on to its target.
 public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
@@ -300,7 +299,6 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * may have rows already.
    *
    * @throws IllegalStateException if a replica runs the machine already
-   * @since 0.1.0
    */
   protected <V> void declareIndex(
       Function<? super S, ? extends Table<?, ? extends V>> table, Index<V, ?> index) {
@@ -346,7 +344,6 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * @param version a command version that is not active yet in any of your clusters, from 2 on. A
    *     table can have one migration in each version
    * @throws IllegalStateException if a replica runs the machine already
-   * @since 0.1.0
    */
   @SuppressWarnings("unchecked") // the function gets only rows of this table
   protected <K, V> void declareMigration(
@@ -377,8 +374,6 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    *
    * <p>The default is the highest version of the {@linkplain #declareMigration migrations}, and at
    * least {@link #oldestCommandVersion}.
-   *
-   * @since 0.1.0
    */
   @Override
   public int newestCommandVersion() {
@@ -394,8 +389,6 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * migration}, or an index that is {@linkplain Index#uniqueWhen unique in only some versions}. A
    * new cluster thus behaves as a test does. The same holds if {@link #oldestCommandVersion} is
    * above 1.
-   *
-   * @since 0.1.0
    */
   @Override
   public int foundingCommandVersion() {

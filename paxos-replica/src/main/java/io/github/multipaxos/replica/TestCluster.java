@@ -73,7 +73,6 @@ import org.slf4j.Logger;
  * @param <S> the type of the state
  * @param <C> the command type
  * @param <R> the result type
- * @since 0.1.0
  */
 public final class TestCluster<S, C, R> implements AutoCloseable {
 
@@ -205,7 +204,6 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * Starts like {@link #start(Supplier)}, at a command version that stays until {@link #upgrade}.
    *
    * @throws IllegalArgumentException if the state machine has no such version
-   * @since 0.1.0
    */
   public static <S, C, R> TestCluster<S, C, R> start(
       Supplier<? extends RecordMachine<S, C, R>> machines, int commandVersion) {
@@ -240,7 +238,6 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    *     log, or contradicts the last hash on which the cluster has agreed
    * @throws UncheckedIOException if the source is missing or damaged, has the format of another
    *     release of the library, or has a store on disk
-   * @since 0.1.0
    */
   public static <S, C, R> TestCluster<S, C, R> from(
       Path source, Supplier<? extends RecordMachine<S, C, R>> machines) {
@@ -251,7 +248,6 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * Starts like {@link #from(Path, Supplier)}, after a replay with these options.
    *
    * @throws IllegalArgumentException if the replay is to stop at a slot that the data does not have
-   * @since 0.1.0
    */
   public static <S, C, R> TestCluster<S, C, R> from(
       Path source, Supplier<? extends RecordMachine<S, C, R>> machines, ReplayOptions options) {
@@ -289,7 +285,6 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * @throws AssertionError for the first harmful change; the message has the remedy
    * @throws UncheckedIOException if the directory is missing or has no release, or if a file is
    *     damaged, is no release, or has the format of a later release of the library
-   * @since 0.1.0
    */
   public static <S, C, R> List<String> checkReleases(
       Path directory, Supplier<? extends RecordMachine<S, C, R>> machines) {
@@ -318,7 +313,6 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * @throws IllegalStateException if the cluster has started {@linkplain #from from data}, or if
    *     snapshots or an erasure have replaced a part of its log
    * @throws UncheckedIOException if the file cannot be written, or exists and is no intact release
-   * @since 0.1.0
    */
   public void saveRelease(Path file) {
     Objects.requireNonNull(file, "saveRelease(…) needs a file, which is null");
@@ -353,7 +347,6 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * Returns what {@link #from} has found in the data.
    *
    * @throws IllegalStateException if the cluster has started without data
-   * @since 0.1.0
    */
   public Replay<S> replay() {
     if (replay == null) {
@@ -366,8 +359,6 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * Raises the command version to the newest one of the state machine, as a deployment on all
    * members does. Only a cluster {@linkplain #from from data} or {@linkplain #start(Supplier, int)
    * at an older version} needs that. All replicas must run.
-   *
-   * @since 0.1.0
    */
   public void upgrade() {
     first().node().changeMembers(MembershipEdit::upgrade).join();
@@ -382,7 +373,6 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    *
    * @throws AssertionError if the function of a migration throws; the message names the row
    * @throws IllegalStateException if none is due, and one waits for {@link #upgrade}
-   * @since 0.1.0
    */
   public void finishMigrations() {
     finishMigrations(() -> {});
@@ -397,7 +387,6 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * @param betweenSteps runs after each step, on this thread. A table of up to 100 rows gets a step
    *     for each row, and a larger one about 100 steps, or more if those would change over 1 MiB
    *     each
-   * @since 0.1.0
    */
   public void finishMigrations(Runnable betweenSteps) {
     Objects.requireNonNull(betweenSteps, "finishMigrations(…) needs a task, which is null");

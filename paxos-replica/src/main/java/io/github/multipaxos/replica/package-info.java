@@ -7,8 +7,6 @@
  * each of them owns.
  *
  * <p>The rules that this package cites are in {@code docs/internals/releases.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.replica;

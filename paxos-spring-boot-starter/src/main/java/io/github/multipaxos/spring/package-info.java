@@ -1,8 +1,4 @@
-/**
- * Starts a member or a remote client from the properties {@code paxos.*} of Spring Boot 3 or 4.
- *
- * @since 0.1.0
- */
+/** Starts a member or a remote client from the properties {@code paxos.*} of Spring Boot 3 or 4. */
 @NullMarked
 package io.github.multipaxos.spring;
 

@@ -4,8 +4,6 @@
  *
  * <p>The rules that this package cites are in {@code docs/internals/bounds.md} and {@code
  * docs/internals/tables.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.client.member;

@@ -49,8 +49,6 @@ import java.util.Objects;
  *
  * <p>The handlers run on the threads of the client port and of the callbacks, so they must not
  * block. If a handler throws, the library logs a warning, and the request goes on.
- *
- * @since 0.1.0
  */
 public final class PaxosTracing {
 
@@ -64,7 +62,6 @@ public final class PaxosTracing {
    * @param client a client of this library, and not one that wraps it
    * @param registry {@code ObservationRegistry.NOOP} ends the observing
    * @throws IllegalArgumentException if the client is of another class
-   * @since 0.1.0
    */
   public static void bind(PaxosClient<?, ?, ?> client, ObservationRegistry registry) {
     Objects.requireNonNull(client, "bind(…) needs a client, which is null");

@@ -1,8 +1,6 @@
 /**
  * Calls as spans of the caller's trace. Only this package needs {@code
  * io.micrometer:micrometer-observation}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.client.tracing;

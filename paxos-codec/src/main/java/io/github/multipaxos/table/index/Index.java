@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the type of the table's values
  * @param <I> the type of the indexed values
- * @since 0.1.0
  */
 public final class Index<V, I> {
 

@@ -8,6 +8,5 @@ package io.github.multipaxos.table.index;
  * @param key the key of the row in its table
  * @param <I> the type of the indexed values
  * @param <K> the type of the table's keys
- * @since 0.1.0
  */
 public record Indexed<I, K>(I value, K key) {}

@@ -1,8 +1,4 @@
-/**
- * Indexes, which find the rows of a table by something else than their key.
- *
- * @since 0.1.0
- */
+/** Indexes, which find the rows of a table by something else than their key. */
 @NullMarked
 package io.github.multipaxos.table.index;
 

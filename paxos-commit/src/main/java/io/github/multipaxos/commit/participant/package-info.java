@@ -29,8 +29,6 @@
  *   tx.commit();
  * }
  * }</pre>
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.commit.participant;

@@ -1,8 +1,6 @@
 /**
  * The replicated state of the coordination service, for those who run its members or authorize its
  * requests.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.coordination.machine;

@@ -1,8 +1,4 @@
-/**
- * The messages of {@code coordination.proto}, which documents them.
- *
- * @since 0.1.0
- */
+/** The messages of {@code coordination.proto}, which documents them. */
 @NullMarked
 package io.github.multipaxos.coordination.proto;
 

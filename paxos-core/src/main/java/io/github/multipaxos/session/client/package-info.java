@@ -6,8 +6,6 @@
  * <p>This is the only session code that uses clocks and threads. {@link
  * io.github.multipaxos.session} contains the replicated server side. Read {@link
  * io.github.multipaxos.session.client.Session} first.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.session.client;

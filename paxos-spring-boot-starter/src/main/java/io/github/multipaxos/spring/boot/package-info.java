@@ -2,8 +2,6 @@
  * The beans that the auto-configuration imports. Not exported.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md#elections}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.spring.boot;

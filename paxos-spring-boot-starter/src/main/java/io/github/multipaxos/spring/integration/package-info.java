@@ -1,8 +1,4 @@
-/**
- * Locks for Spring Integration 6 and 7. Does not need Spring Boot.
- *
- * @since 0.1.0
- */
+/** Locks for Spring Integration 6 and 7. Does not need Spring Boot. */
 @NullMarked
 package io.github.multipaxos.spring.integration;
 

@@ -1,8 +1,4 @@
-/**
- * Locks for ShedLock. Needs neither Spring nor Spring Boot.
- *
- * @since 0.1.0
- */
+/** Locks for ShedLock. Needs neither Spring nor Spring Boot. */
 @NullMarked
 package io.github.multipaxos.spring.shedlock;
 

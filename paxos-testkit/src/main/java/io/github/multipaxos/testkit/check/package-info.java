@@ -9,8 +9,6 @@
  *
  * <p>The checkers need only a list of {@link io.github.multipaxos.testkit.check.Operation}. It may
  * be recorded by threads of this process, or read from files that several processes wrote.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.testkit.check;

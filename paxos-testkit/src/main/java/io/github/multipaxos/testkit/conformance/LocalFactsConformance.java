@@ -11,8 +11,6 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the {@link LocalFacts} of a log, if it offers them. Part of {@link DurableLogConformance}.
- *
- * @since 0.1.0
  */
 public interface LocalFactsConformance extends LogFixture {
 

@@ -21,8 +21,6 @@
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md#durability}, {@code
  * docs/internals/identity.md} and {@code docs/internals/names.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.testkit.conformance;

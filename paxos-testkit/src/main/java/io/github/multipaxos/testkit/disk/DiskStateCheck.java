@@ -59,7 +59,6 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the state machine
  * @param <C> the command type
  * @param <R> the result type
- * @since 0.1.0
  */
 public final class DiskStateCheck<M extends StateMachine<C, R>, C, R> {
 

@@ -1,8 +1,6 @@
 /**
  * Checks a state machine that keeps its state in files, with simulated power cuts. Start with
  * {@link io.github.multipaxos.testkit.disk.DiskStateCheck}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.testkit.disk;

@@ -269,7 +269,6 @@ public final class MemoryLog implements DurableLog {
    * before {@link #syncNext} ends it. Only for stepped logs.
    *
    * @return false if a sync has begun already, or if the oldest pending append needs none
-   * @since 0.1.0
    */
   public boolean beginSync() {
     checkStepped();

@@ -130,8 +130,6 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
    * Sets the codec of results, such as {@code service.replies()}. The run fails unless the result
    * of each command and {@linkplain #reads read} is encoded and comes back equal. Like sessions,
    * the simulation uses {@link Codec#withNulls}.
-   *
-   * @since 0.1.0
    */
   public Simulation<M, C, R> results(Codec<R> results) {
     Objects.requireNonNull(results, "results(…) needs a codec, which is null");
@@ -142,8 +140,6 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
   /**
    * Sets the codec of events, such as {@code service.events()}, and checks each event of the
    * {@linkplain #feed feeds} as {@link #results} checks a result.
-   *
-   * @since 0.1.0
    */
   public Simulation<M, C, R> events(Codec<?> events) {
     Objects.requireNonNull(events, "events(…) needs a codec, which is null");

@@ -7,8 +7,6 @@
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md} and {@code
  * docs/internals/identity.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.testkit.simulation;

@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * number in the system property {@code multipaxos.loopback.fork}; with Maven, that is {@code
  * +${surefire.forkNumber}}, whose sign keeps Maven from replacing it by nothing. Any 16 consecutive
  * numbers have separate ports.
- *
- * @since 0.1.0
  */
 public final class Loopback {
 

@@ -11,8 +11,6 @@
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md#membership} and
  * {@code docs/internals/identity.md}.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.transport.netty;

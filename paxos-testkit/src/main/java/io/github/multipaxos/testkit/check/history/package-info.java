@@ -1,8 +1,6 @@
 /**
  * Reads, writes and checks histories in files. A file has one event per line, in JSON. {@code
  * docs/contribute/histories.md} describes the format and the models.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.testkit.check.history;

@@ -65,8 +65,6 @@ public final class RotatingContext implements Supplier<SSLContext> {
   /**
    * Returns the time until a certificate of the current chain expires; negative if one has. Reads
    * no file.
-   *
-   * @since 0.1.0
    */
   public Duration validity() {
     return credentials.validity();

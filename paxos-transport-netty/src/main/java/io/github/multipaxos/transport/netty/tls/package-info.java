@@ -2,8 +2,6 @@
  * Loads certificates from files, rotates them at run time, and decides which node a certificate
  * names. Applications can use {@link io.github.multipaxos.transport.netty.tls.RotatingCredentials}
  * for their own endpoints.
- *
- * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.transport.netty.tls;
