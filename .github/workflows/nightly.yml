@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        profile: [busy, mixed, storm, leases, sessions, full, identity, empty-mounts, elections, crashes, minority, service]
+        profile: [busy, mixed, storm, leases, sessions, full, identity, empty-mounts, old-data, elections, crashes, minority, service]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5

@@ -78,7 +78,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     } else if (status.leader().isEmpty()) {
       boolean isMember = status.members().members().containsKey(status.identity().node());
       boolean hasTakenPart = isMember && !status.ballot().equals(Ballot.NONE);
-      if (hasTakenPart || details.warnings(NodeWarning.NOT_JOINED).findAny().isEmpty()) {
+      boolean hasLostQuorum = hasTakenPart && status.spareVoters() < 0;
+      if (hasLostQuorum || details.warnings(NodeWarning.NOT_JOINED).findAny().isEmpty()) {
         reasons.add(noLeader(status)); // otherwise the warning says what it waits for
       }
     } else if (status.spareVoters() < 1) {

@@ -7,11 +7,11 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.CallName;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.Development;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StartProgress;
@@ -1001,7 +1001,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
           config,
           listener,
           time,
-          Versions.NEWEST_LEVEL,
+          Levels.OWN,
           isExisting || !(mayFound || isJoining),
           new Attachments<>(wakeUps, feeds, diskState, skipped, eraseAfter, tables, progress),
           suspectsSilence != null

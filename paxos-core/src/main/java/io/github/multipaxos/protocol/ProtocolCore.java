@@ -304,9 +304,19 @@ public final class ProtocolCore {
     return epoch.hasChosen(learner.chosenThrough());
   }
 
-  /** Returns whether the cluster is new, and serves no caller before its upgrade (rule M12). */
+  /** Returns whether this node serves no caller before the cluster's upgrade (rule M12). */
   public boolean isFounding() {
     return founding.isUnderWay();
+  }
+
+  /** Returns whether the cluster is new, and has yet to take its versions. */
+  public boolean isNew() {
+    return founding.isUnderWay() && founding.isNew();
+  }
+
+  /** Returns whether the founding lasts, because the leader runs an earlier release. */
+  public boolean isHeldBack() {
+    return founding.isHeldBack(clock.tick());
   }
 
   /** Returns the latest hash on which a majority agrees (rule L10). */

@@ -114,20 +114,18 @@ final class StepEnd {
   }
 
   /**
-   * Follows {@link #deliverChosen}, so that the first leader proposes the upgrade in the step in
+   * Follows {@link #deliverChosen}, so that a new leader proposes the upgrade in the step in
    * which its barrier is chosen (rule M12).
    */
   private void continueFounding(List<Effects.ChosenDecree> chosen) {
     long through = learner.chosenThrough();
     founding.onChosen(chosen, through);
-    Optional<Leadership> leadership = proposer().leadership();
-    boolean hasOpenVote = elections().leader().equals(acceptor.votes().ballot(through + 1));
-    boolean isIdle =
-        leadership.map(it -> it.isIdle(through)).orElse(hasLeader() && through > 0 && !hasOpenVote);
-    if (isIdle && founding.isUnderWay()) {
+    founding.onLeader(elections().leader(), clock.tick());
+    Leadership leadership = proposer().leadership().orElse(null);
+    if (leadership != null && leadership.isIdle(through)) {
       founding
-          .onIdle(leadership.isPresent(), clock.tick())
-          .ifPresent(next -> leadership.orElseThrow().found(next, through, clock.tick()));
+          .onIdle(clock.tick())
+          .ifPresent(next -> leadership.found(next, through, clock.tick()));
     }
   }
 

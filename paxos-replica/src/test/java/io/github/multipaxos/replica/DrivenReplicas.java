@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
@@ -109,7 +110,7 @@ final class DrivenReplicas implements AutoCloseable {
     node.log(logs.get(id)).transport(driver.newTransport());
     processes.put(id, driver.place(id > size ? node.joins() : node));
     processes.get(id).stopOn(SafetyViolation.class);
-    processes.get(id).supportOnly(level);
+    processes.get(id).serveAt(Levels.upTo(level));
   }
 
   MemoryDisk disk(int id) {

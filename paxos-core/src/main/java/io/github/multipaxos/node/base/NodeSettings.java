@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param config the configuration
  * @param listener receives the events of the node
  * @param time the clocks of the node
- * @param level the newest feature level of the library that the node supports
+ * @param levels the feature levels of the library at which the node serves
  * @param isExisting whether the node refuses to start with an empty log
  * @param attachments the deadlines and feeds of the state machine
  * @param suspectsSilence whether an unusual silence of the leader starts an election (rule E12)
@@ -64,7 +64,7 @@ public record NodeSettings<C, R>(
     PaxosConfig config,
     NodeListener listener,
     TimeSource time,
-    int level,
+    Levels levels,
     boolean isExisting,
     Attachments<C> attachments,
     boolean suspectsSilence) {
@@ -113,7 +113,7 @@ public record NodeSettings<C, R>(
         config,
         listener,
         time,
-        Versions.NEWEST_LEVEL,
+        Levels.OWN,
         false,
         Attachments.none(),
         suspectsSilenceByDefault(config));
@@ -134,15 +134,15 @@ public record NodeSettings<C, R>(
             return wall.wallMillis();
           }
         };
-    return with(both, level);
+    return with(both, levels);
   }
 
-  /** Returns the settings of a test's node that supports only the features up to a level. */
-  public NodeSettings<C, R> upTo(int newestLevel) {
-    return with(time, Math.min(level, newestLevel));
+  /** Returns the settings of a test's node that stands in for another release. */
+  public NodeSettings<C, R> at(Levels others) {
+    return with(time, others);
   }
 
-  private NodeSettings<C, R> with(TimeSource clock, int newestLevel) {
+  private NodeSettings<C, R> with(TimeSource clock, Levels others) {
     return new NodeSettings<>(
         cluster,
         self,
@@ -155,7 +155,7 @@ public record NodeSettings<C, R>(
         config,
         listener,
         clock,
-        newestLevel,
+        others,
         isExisting,
         attachments,
         suspectsSilence);
@@ -170,7 +170,7 @@ public record NodeSettings<C, R>(
               + commands
               + ", which is reserved for witnesses; return the newest version that apply() implements");
     }
-    return Versions.supported(level, commands);
+    return Versions.supported(levels.newest(), commands);
   }
 
   /** Returns the oldest command version whose code the state machine has (rule RL10). */
@@ -186,7 +186,7 @@ public record NodeSettings<C, R>(
 
   /** Returns why this node is too old for a cluster that uses these versions, if it is. */
   public Optional<String> whyTooOld(Versions used) {
-    boolean mayLackMigration = level >= used.level() && part(MigrationState.class).isPresent();
+    boolean mayLackMigration = levels.newest() >= used.level() && part(MigrationState.class).isPresent();
     String advice =
         ". If this release has deleted a migration, override oldestCommandVersion(), and return the"
             + " version of that migration";
@@ -297,11 +297,11 @@ public record NodeSettings<C, R>(
             supported(),
             upgradeTicks(ticks),
             (upgradeTicks(ticks) > 0 || oldestCommandVersion() > 1)
-                && transport.exchangesClusterIds()
                 && !log.firstEpoch().voters().isEmpty(),
             Math.max(oldestCommandVersion(), machine.innermost().foundingCommandVersion()),
             ticks.within(transport.redialTime()),
-            isDevelopment()));
+            isDevelopment(),
+            levels.lowest()));
   }
 
   /** Whoever has raised the election timeout has asked for patience. */

@@ -83,7 +83,7 @@ public final class ClientOperations<C, R> {
    * @param awaited returns the members that must still {@linkplain VotingAdmission confirm} this
    *     node's data directory before it may vote
    * @param isUnfounded returns whether this node waits for a permit to found a cluster (rule N16)
-   * @param isFounding returns whether operations wait for the upgrade of a new cluster (rule M12)
+   * @param isFounding returns whether operations wait for the upgrade of the cluster (rule M12)
    */
   public ClientOperations(
       NodeSettings<C, ?> settings,
@@ -403,7 +403,7 @@ public final class ClientOperations<C, R> {
     SortedSet<NodeId> missing = awaited.get();
     return missing.isEmpty()
         ? (isFounding.getAsBoolean()
-                ? "the cluster is being founded: wait for whenReady(), and "
+                ? "the cluster is being founded or upgraded: wait for whenReady(), and "
                 : "")
             + "check that a majority of the members is up and connected"
         : "this node's data directory is new, and the node may not vote until every other member"

@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.ConfiguredMember;
@@ -27,6 +28,7 @@ import io.github.multipaxos.node.peers.RelayTransport;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.protocol.step.ProtocolTiming;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.spi.PeerMemory;
@@ -69,6 +71,7 @@ public final class EpochTracker {
   private final PendingMembershipChange pending;
   private final AtomicLong requests = new AtomicLong();
   private volatile ClusterConfiguration configuration;
+  private volatile NodeId holdsBack = NodeId.NOBODY; // a leader that serves below the lowest level
   private boolean isChanging; // each step asks
   private final Map<NodeId, Long> identified = new TreeMap<>();
 
@@ -138,7 +141,25 @@ public final class EpochTracker {
     if (isChanging) {
       identifyJoiningMembers();
     }
-    pending.observe(configuration, core.hasChosenInEpoch(), core.servingLeader(), tick);
+    Ballot leader = core.servingLeader();
+    if (core.isHeldBack()) {
+      leader = core.leader(); // so that an operator can request the upgrade on this node
+      holdsBack = leader.node();
+    } else if (!holdsBack.equals(NodeId.NOBODY)) {
+      holdsBack = NodeId.NOBODY;
+    }
+    pending.observe(configuration, core.hasChosenInEpoch(), leader, tick);
+  }
+
+  /** Returns why this node does not serve under its leader (rule M12). Called by any thread. */
+  public Optional<String> obstacle() {
+    NodeId leader = holdsBack;
+    return leader.equals(NodeId.NOBODY)
+        ? Optional.empty()
+        : Optional.of(
+            ("the cluster has level %d, and this release serves only from level %d on; node %s leads"
+                    + " with an earlier release. Run 'paxos members upgrade', or stop that node")
+                .formatted(configuration.versions().level(), LevelRules.SERVED, leader));
   }
 
   /** Enters the configuration of the protocol core, if that is newer. */
@@ -306,7 +327,11 @@ public final class EpochTracker {
     requireDistinctAddresses(members);
     ClusterConfiguration next =
         withAddresses(now).towards(new WantedMembers(members, wanted.quorums()), id);
-    return pending.begin(wanted.isUpgrade() ? next.withVersions(supported) : next);
+    Versions newest =
+        holdsBack.equals(NodeId.NOBODY)
+            ? supported
+            : new Versions(LevelRules.SERVED, now.versions().commands());
+    return pending.begin(wanted.isUpgrade() ? next.withVersions(newest) : next);
   }
 
   /**

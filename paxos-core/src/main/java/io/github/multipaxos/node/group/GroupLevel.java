@@ -4,6 +4,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.LevelRules;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,9 +32,10 @@ public final class GroupLevel {
 
   private void onTick() {
     boolean isEmpty = core.chosenThrough() == 0 && core.promised().equals(Ballot.NONE);
-    boolean isNew = isEmpty || core.isFounding();
-    own = isNew ? OptionalInt.empty() : OptionalInt.of(core.configuration().versions().level());
-    OptionalInt allowed = core.isFounding() ? hostLevel.get() : told;
+    boolean isNew = isEmpty || core.isNew();
+    int level = Math.max(LevelRules.SERVED, core.configuration().versions().level());
+    own = isNew ? OptionalInt.empty() : OptionalInt.of(level);
+    OptionalInt allowed = core.isNew() ? hostLevel.get() : told;
     if (!allowed.equals(told)) {
       told = allowed;
       inbox.accept(new Event.FoundingLevel(allowed));

@@ -85,7 +85,7 @@ final class HostThreads {
             noLeaderAlarm.check(
                 group.statusView(),
                 !resources.links().admission().awaited().isEmpty(),
-                resources.links().founding().obstacle(),
+                resources.links().founding().obstacle().or(group.epochs()::obstacle),
                 nanos.getAsLong());
           }
         });

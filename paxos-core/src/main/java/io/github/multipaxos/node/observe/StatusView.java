@@ -111,7 +111,7 @@ public final class StatusView {
    */
   public boolean update(ProtocolCore core) {
     View before = view;
-    // The first leader of a new cluster leads only to upgrade it, which no caller is to see (M12).
+    // A leader that only has to upgrade the cluster is not for callers to see (rule M12).
     Role role = core.isFounding() && core.role() == Role.LEADER ? Role.CANDIDATE : core.role();
     Ballot leader = core.servingLeader();
     boolean isSameLeadership =

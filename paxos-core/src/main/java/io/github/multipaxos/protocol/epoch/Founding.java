@@ -1,5 +1,6 @@
 package io.github.multipaxos.protocol.epoch;
 
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
@@ -19,9 +20,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The founding of a new cluster, as one of its first members sees it (rule M12). Knows what the
- * founders support, when the first leader upgrades the cluster to that, and when the wait for the
- * upgrade is over. Until then the node serves no caller.
+ * The phase in which a node votes but serves no caller, because its cluster has yet to reach the
+ * lowest level that is served (rule M12). A new cluster begins in it, and so does one with the data
+ * of an earlier release. Decides when the leader proposes the stop sign that ends it, and with
+ * which versions: a new cluster takes all that its founders support.
  *
  * <p>A member in development has this phase at every start with newer versions (rule RL12).
  */
@@ -42,6 +44,8 @@ public final class Founding {
   private long unusedThrough; // the last slot of the chosen prefix, which has no command
   private long waitedTicks;
   private long countedTick;
+  private Ballot followed = Ballot.NONE;
+  private long followedTick;
 
   private record Report(Versions supported, long tick) {}
 
@@ -53,16 +57,38 @@ public final class Founding {
     this.answerTicks = terms.redialTicks() + 2L * config.timing().heartbeatTicks();
     this.outbox = outbox;
     this.epoch = epoch;
-    this.isNew = terms.isImmediateWhenNew() && !recovered.isUsed() && hasId(terms.supported());
+    this.isNew = !recovered.isUsed();
     this.unusedThrough = recovered.chosenThrough();
   }
 
-  /** Returns whether the cluster is new, and may still be upgraded without the delay. */
+  /** Returns whether the cluster must be upgraded before this node serves. */
   public boolean isUnderWay() {
-    if (terms.isAlwaysImmediate()) {
-      return !epoch.configuration().versions().supports(terms.supported());
-    }
+    Versions used = epoch.configuration().versions();
+    return !used.supports(terms.isAlwaysImmediate() ? terms.supported() : terms.lowestServed(used));
+  }
+
+  /** Returns whether the cluster is in its first epoch, and has no command. */
+  public boolean isNew() {
     return isNew && epoch.configuration().epoch() == 0;
+  }
+
+  /** Records the leader after a step of this phase. */
+  public void onLeader(Ballot leader, long tick) {
+    if (!leader.equals(followed)) {
+      followed = leader;
+      followedTick = tick;
+    }
+  }
+
+  /**
+   * Returns whether another node has led for so long that it evidently serves below the lowest
+   * level, as an earlier release does.
+   */
+  public boolean isHeldBack(long tick) {
+    return isUnderWay()
+        && !followed.equals(Ballot.NONE)
+        && !followed.node().equals(self)
+        && tick - followedTick > patienceTicks() + electionTicks;
   }
 
   /** Records what a peer has said that it supports when its connection was opened. */
@@ -89,7 +115,7 @@ public final class Founding {
     reports.put(peer, new Report(supported, tick));
   }
 
-  /** Ends the founding if a command may be among the slots that a step has added to the prefix. */
+  /** Notes whether a command may be among the slots that a step has added to the prefix. */
   public void onChosen(List<Effects.ChosenDecree> chosen, long chosenThrough) {
     // Slots that are not delivered, such as those of a snapshot, may have commands too.
     isNew &=
@@ -99,16 +125,18 @@ public final class Founding {
   }
 
   /**
-   * Called after a step in which the cluster has a leader and no open slot. Only such ticks count
-   * as waiting, so a slow election, a slow disk or a pause does not cost the upgrade.
+   * Called after a step in which this node leads, and has no open slot. Only such ticks count as
+   * waiting, so a slow election, a slow disk or a pause does not cost a new cluster its versions.
    *
-   * @return the configuration that this node must propose now, as the leader
+   * @return the configuration that this node must propose now
    */
-  public Optional<ClusterConfiguration> onIdle(boolean isLeader, long tick) {
+  public Optional<ClusterConfiguration> onIdle(long tick) {
+    ClusterConfiguration now = epoch.configuration();
+    Versions lowest = terms.lowestServed(now.versions());
     if (terms.isAlwaysImmediate()) {
-      return isLeader
-          ? Optional.of(epoch.configuration().upgraded(terms.supported()))
-          : Optional.empty();
+      return Optional.of(now.upgraded(terms.supported()));
+    } else if (!isNew() || !terms.isImmediateWhenNew()) {
+      return Optional.of(now.upgraded(lowest));
     }
     if (tick != countedTick) {
       countedTick = tick;
@@ -116,7 +144,7 @@ public final class Founding {
     }
     Versions common = Versions.supported(terms.supported().level(), foundingCommands());
     SortedSet<NodeId> unknown = new TreeSet<>();
-    for (NodeId founder : epoch.configuration().members().keySet()) {
+    for (NodeId founder : now.members().keySet()) {
       Optional<Versions> supported = supportedBy(founder, tick);
       if (supported.isPresent()) {
         common = common.common(supported.get());
@@ -124,15 +152,12 @@ public final class Founding {
         unknown.add(founder);
       }
     }
-    if (!hasId(common)) {
-      isNew = false; // a founder is too old, so there is nothing to wait for
-    } else if (isLeader && unknown.isEmpty()) {
-      return Optional.of(epoch.configuration().upgraded(common));
-    } else if (waitedTicks > patienceTicks(isLeader)) {
-      isNew = false;
-      if (isLeader) {
-        outbox.notice(new AwaitsUpgrade(unknown));
-      }
+    common = terms.lowestServed(common);
+    if (unknown.isEmpty() || common.equals(lowest)) {
+      return Optional.of(now.upgraded(common));
+    } else if (waitedTicks > patienceTicks()) {
+      outbox.notice(new AwaitsUpgrade(unknown));
+      return Optional.of(now.upgraded(lowest));
     }
     return Optional.empty();
   }
@@ -159,14 +184,7 @@ public final class Founding {
                     .map(Report::supported));
   }
 
-  /** A follower waits longer, so that the leader's last chance to upgrade is not a surprise. */
-  private long patienceTicks(boolean isLeader) {
-    return Math.max((long) WAIT_TIMEOUTS * electionTicks, answerTicks)
-        + (isLeader ? 0 : electionTicks);
-  }
-
-  /** Returns whether a cluster that uses these versions has an id (rule N11). */
-  private boolean hasId(Versions versions) {
-    return epoch.configuration().withVersions(versions).withClusterId(1).clusterId() != 0;
+  private long patienceTicks() {
+    return Math.max((long) WAIT_TIMEOUTS * electionTicks, answerTicks);
   }
 }

@@ -121,6 +121,11 @@ final class EpochHistory {
     return latestEpoch().configuration();
   }
 
+  /** Returns the configuration of the epoch of a ballot. */
+  ClusterConfiguration of(Ballot ballot) {
+    return epochs.get((int) ballot.epoch()).configuration();
+  }
+
   /** Returns the first slot of the latest epoch. */
   long firstSlot() {
     return latestEpoch().firstSlot();

@@ -65,7 +65,7 @@ final class FaultInjector<C, R> {
       world.linkFaults().loseIf(elections::isLost);
       every(2 * SECONDS, Fault.COMPETING_CANDIDATE, () -> depose(elections));
     }
-    if (world.faults().has(Fault.MEMBERSHIP_CHANGE)
+    if ((world.faults().has(Fault.MEMBERSHIP_CHANGE) || world.faults().has(Fault.UPGRADE))
         && world.faults().has(Fault.INTERRUPTED_CHANGE)) {
       world.linkFaults().loseIf(new StopSignFaults(world, random.fork(), () -> isOver)::isLost);
     }
@@ -74,6 +74,7 @@ final class FaultInjector<C, R> {
   /** Stops injecting faults. The caller ends the faults that are still active. */
   void stop() {
     isOver = true;
+    replaceOutdatedReleases(0);
   }
 
   private void every(long meanNanos, Fault fault, Runnable injection) {
@@ -88,6 +89,9 @@ final class FaultInjector<C, R> {
         random.tailed(mean / 10, mean),
         () -> {
           world.coverage().mark("fault " + fault);
+          if (world.releases().isRaising(world.epochs().latest().versions())) {
+            world.coverage().mark(fault + " while old data is raised");
+          }
           injection.run();
           again(mean, fault, injection);
         });
@@ -165,8 +169,25 @@ final class FaultInjector<C, R> {
     }
   }
 
+  /** Stops all nodes that the newest release cannot work with, and starts them with it. */
+  private void replaceOutdatedReleases(long meanNanos) {
+    for (SimulatedNode<C, R> node : world.nodes()) {
+      if (world.releases().isOutdated(node.id())) {
+        world.releases().upgrade(node.id());
+        if (node.isUp()) {
+          node.crash(random.chance(0.5));
+          node.startAfter(meanNanos == 0 ? 0 : random.tailed(20 * MILLIS, meanNanos));
+        }
+      }
+    }
+  }
+
   private void replaceRelease() {
     SimulatedNode<C, R> node = pick();
+    if (world.releases().isOutdated(node.id()) && random.chance(0.5)) {
+      replaceOutdatedReleases(500 * MILLIS);
+      return;
+    }
     node.crash(false);
     world.releases().replace(node.id());
     node.startAfter(random.tailed(20 * MILLIS, 500 * MILLIS));

@@ -2,95 +2,81 @@ package io.github.multipaxos.testkit.simulation;
 
 import static io.github.multipaxos.testkit.simulation.SimulationFailure.require;
 
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.protocol.step.Effects;
-import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.record.LogRecord;
-import java.util.List;
 
 /**
- * Checks invariant I36 for one process: a leader that upgrades the cluster without the delay and
- * without a request serves nobody in that ballot, and takes at most the founding command version
- * (rule M12).
+ * Checks invariant I36 for one process: it serves nobody below its lowest level. The stop sign with
+ * which it raises the level keeps the members, and it keeps the command version unless the cluster
+ * is new (rule M12).
  */
 final class FoundingCheck {
   private final NodeId node;
-  private final long delayTicks;
-  private final int foundingCommands;
-  private final Coverage coverage;
+  private final World<?, ?> world;
+  private final int lowestLevel;
   private Ballot ballot = Ballot.NONE;
   private long barrierSlot;
-  private long electedTick;
-  private long tick;
-  private boolean hasServed;
-  private boolean hasFounded;
 
-  FoundingCheck(NodeId node, PaxosConfig config, int foundingCommands, Coverage coverage) {
-    this.foundingCommands = foundingCommands;
+  FoundingCheck(NodeId node, World<?, ?> world) {
     this.node = node;
-    this.delayTicks = config.upgradeDelay().dividedBy(config.tick());
-    this.coverage = coverage;
+    this.world = world;
+    this.lowestLevel = Levels.upTo(world.releases().of(node).level()).lowest();
   }
 
-  void onStep(List<Event> events, Effects effects) {
-    if (events.get(0) instanceof Event.Tick now) {
-      tick = now.tick();
-    }
+  void onStep(Effects effects) {
     for (Notice notice : effects.notices()) {
       if (notice instanceof Notice.Leads leads) {
         ballot = leads.ballot();
         barrierSlot = leads.barrierSlot();
-        electedTick = tick;
-        hasServed = false;
-        hasFounded = false;
       }
     }
-    if (ballot.epoch() == 0) {
-      for (LogRecord record : effects.records()) {
-        if (record instanceof LogRecord.Voted own
-            && own.vote().ballot().equals(ballot)
-            && own.slot() > barrierSlot) {
-          onProposal(own.vote().decree());
-        }
+    for (LogRecord record : effects.records()) {
+      if (record instanceof LogRecord.Voted own
+          && own.vote().ballot().equals(ballot)
+          && own.slot() > barrierSlot) {
+        onProposal(own.vote().decree());
       }
     }
   }
 
   private void onProposal(Decree decree) {
+    ClusterConfiguration now = world.epochs().of(ballot);
     if (decree instanceof Decree.CommandBatch) {
-      onServes();
+      onServes(ballot);
     } else if (decree instanceof Decree.StopSign sign
-        && sign.next().lastRequest().equals(ClusterConfiguration.NO_REQUEST)
-        && tick - electedTick < delayTicks) {
-      coverage.mark("cluster upgraded at its founding");
+        && now.versions().level() < lowestLevel
+        && sign.next().versions().level() > now.versions().level()
+        && sign.next().lastRequest().equals(now.lastRequest())) {
+      boolean isNew = now.epoch() == 0 && world.reference().places() == 0;
+      world.coverage().mark(isNew ? "cluster upgraded at its founding" : "old data raised");
+      int commands = isNew ? world.releases().foundingCommands() : now.versions().commands();
       require(
-          sign.next().versions().commands() <= foundingCommands,
+          sign.next().members().equals(now.members())
+              && sign.next().versions().level() >= lowestLevel
+              && sign.next().versions().commands() <= commands,
           "I36",
-          "node %s founds the cluster with versions %s, above foundingCommandVersion()",
+          "node %s raises the level of %s with a stop sign to %s",
           node,
-          sign.next().versions());
-      hasFounded = true;
-      check();
+          now,
+          sign.next());
     }
   }
 
-  /** Records that the process has proposed a command, or begun a term for leader tasks. */
-  void onServes() {
-    hasServed = true;
-    check();
-  }
-
-  private void check() {
+  /** Checks a ballot in which the process proposes a command, or begins a term for leader tasks. */
+  void onServes(Ballot served) {
+    int level = world.epochs().of(served).versions().level();
     require(
-        !(hasServed && hasFounded),
+        level >= lowestLevel,
         "I36",
-        "node %s serves in ballot %s, which it ends with the upgrade of a new cluster",
+        "node %s serves in ballot %s, but the cluster has level %s",
         node,
-        ballot);
+        served,
+        level);
   }
 }

@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.simulation;
 
+import static io.github.multipaxos.protocol.step.LevelRules.SERVED;
+
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Decree;
@@ -16,9 +18,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The release that each node runs, as in a rolling upgrade. With {@link Fault#UPGRADE} the first
- * one is drawn, and nodes are restarted with newer and older ones; otherwise all run the newest. In
- * some of these runs, nodes also have a log or a transport that writes command by command.
+ * The release that each node runs. Without {@link Fault#UPGRADE}, all run the newest. With it,
+ * nodes are restarted with newer and older releases. In half of those runs, all nodes begin with a
+ * release of a level that is no longer served, which leaves old data for the newest one to raise.
  */
 final class Releases {
 
@@ -28,12 +30,13 @@ final class Releases {
   /** The share of runs in which logs and transports may lose that a list stays flat. */
   private static final double CUSTOM = 0.4;
 
-  /** The lowest level at which a founding can raise the command version. */
-  private static final int FOUNDING_LEVEL = 3;
+  /** The share of runs that begin below the lowest level that is served. */
+  private static final double OLD_DATA = 0.5;
 
   private final Faults faults;
   private final Versions newest;
   private final Versions oldest;
+  private final boolean hasOldData;
   private final int foundingCommands;
   private final RandomSource random;
   private final Coverage coverage;
@@ -52,7 +55,10 @@ final class Releases {
     int commands = machine.innermost().oldestCommandVersion();
     this.newest =
         new Versions(Versions.NEWEST_LEVEL, Math.max(commands, machine.newestCommandVersion()));
-    this.oldest = commands == 1 ? Versions.FIRST : new Versions(FOUNDING_LEVEL, commands);
+    this.hasOldData = faults.has(Fault.UPGRADE) && random.chance(OLD_DATA);
+    // The first level has no command versions.
+    long level = hasOldData ? random.between(commands == 1 ? 1 : 2, SERVED - 1) : SERVED;
+    this.oldest = new Versions((int) level, commands);
     this.foundingCommands = Math.max(commands, machine.innermost().foundingCommandVersion());
     this.coverage = coverage;
     this.faults = faults;
@@ -64,7 +70,18 @@ final class Releases {
 
   /** Returns what the node's release supports. */
   Versions of(NodeId node) {
-    return running.computeIfAbsent(node, it -> faults.has(Fault.UPGRADE) ? draw() : newest);
+    return running.computeIfAbsent(
+        node, it -> hasOldData ? oldest : faults.has(Fault.UPGRADE) ? draw() : newest);
+  }
+
+  /** Returns whether the node's release is too old to stay in a cluster with the newest one. */
+  boolean isOutdated(NodeId node) {
+    return of(node).level() < SERVED;
+  }
+
+  /** Returns whether the newest release has met old data, and has yet to raise its level. */
+  boolean isRaising(Versions used) {
+    return hasOldData && used.level() < SERVED && running.containsValue(newest);
   }
 
   /** Returns the highest command version that a new cluster may take at once. */
@@ -76,8 +93,7 @@ final class Releases {
     return random.chance(NEW)
         ? newest
         : Versions.supported(
-            (int) random.between(oldest.level(), newest.level() - 1),
-            (int) random.between(oldest.commands(), newest.commands()));
+            oldest.level(), (int) random.between(oldest.commands(), newest.commands()));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.base.Attachments;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.Stop;
@@ -72,9 +73,7 @@ final class SimulatedProcess<C, R> {
     this.machine = machine;
     this.stateMachine = new CheckedStateMachine<>(world, machine.id());
     this.delays = new DelayCheck(machine.id(), world.config());
-    this.founding =
-        new FoundingCheck(
-            machine.id(), world.config(), world.releases().foundingCommands(), world.coverage());
+    this.founding = new FoundingCheck(machine.id(), world);
     this.transfers = new TransferCheck(machine.id(), world.config(), machine.clock());
     this.restores = new RestoreCheck(machine.id(), world.coverage());
     this.transport =
@@ -168,7 +167,7 @@ final class SimulatedProcess<C, R> {
         world.config(),
         event -> world.coverage().mark("event " + event.getClass().getSimpleName()),
         machine.clock(),
-        world.releases().of(machine.id()).level(),
+        Levels.upTo(world.releases().of(machine.id()).level()),
         false,
         attachments(),
         NodeSettings.suspectsSilenceByDefault(world.config()));
@@ -472,7 +471,7 @@ final class SimulatedProcess<C, R> {
     }
     if (leaderToken != ended && leaderToken != 0) {
       world.leaderTokens().onTerm(machine.id(), ballot, leaderToken);
-      founding.onServes();
+      founding.onServes(ballot);
       world.observer().onTermStart(machine.id(), leaderToken);
     }
   }
@@ -493,7 +492,7 @@ final class SimulatedProcess<C, R> {
     world.steps().onStep(machine.id(), effects);
     machine.memory().requirePromised(core.promised());
     machine.requireBoundedMemory(core.heldBytes());
-    founding.onStep(events, effects);
+    founding.onStep(effects);
     restores.onStep(effects);
     for (Event event : events) {
       if (event instanceof Event.PeerGone gone) {

@@ -52,6 +52,9 @@ final class StopSignFaults {
     boolean isNewLeader = accept.ballot().isAbove(leader);
     if (isBlocking && isNewLeader && leadersLeft > 0) {
       world.coverage().mark("successor isolated during a membership change");
+      if (world.releases().isRaising(world.epochs().latest().versions())) {
+        world.coverage().mark("leader changed while old data is raised");
+      }
       interrupt(accept.ballot());
     } else if (isNewLeader && accept.decree() instanceof StopSign) {
       leader = accept.ballot();

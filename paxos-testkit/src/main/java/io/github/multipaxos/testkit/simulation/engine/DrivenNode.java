@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.simulation.engine;
 
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.Stop;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class DrivenNode {
 
   private final Driver driver;
-  private int level = Versions.NEWEST_LEVEL;
+  private Levels levels = Levels.OWN;
   private final TaskQueue background = new TaskQueue(this::work);
   private TaskQueue snapshots = background;
   private final TaskQueue listeners = new TaskQueue(Runnable::run); // they may wait for the node
@@ -65,7 +65,7 @@ public final class DrivenNode {
     Threads threads = new Threads();
     SteppedNode<C, R> started =
         SteppedNode.start(
-            given.on(threads).upTo(level),
+            given.on(threads).at(levels),
             tenancy,
             threads,
             (core, events, effects) -> observer.onStep(core, events, effects));
@@ -78,9 +78,9 @@ public final class DrivenNode {
     return started;
   }
 
-  /** Lets the node support only the features up to a level. Called before it starts. */
-  public void supportOnly(int newestLevel) {
-    level = newestLevel;
+  /** Lets the node stand in for an earlier release. Called before it starts. */
+  public void serveAt(Levels others) {
+    levels = others;
   }
 
   // What there is to see

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.WantedMembers;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
@@ -68,6 +69,9 @@ final class LedgerNode {
     }
     if (machine.options().isExisting()) {
       builder.existing();
+    }
+    if (machine.config().upgradeDelay().isZero()) {
+      process.serveAt(Levels.ALL); // so that the cluster has no id until it is asked to upgrade
     }
     process.observe(this::observe);
     process.stopOn(RuntimeException.class); // a node that has met the wrong cluster may throw

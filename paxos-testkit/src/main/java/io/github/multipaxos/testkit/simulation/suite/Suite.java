@@ -30,17 +30,18 @@ public final class Suite {
 
   /** The profiles whose runs a {@link SeedLine} describes, by name. */
   public static final Map<String, LongFunction<SeedLine>> PROFILES =
-      Map.of(
-          "busy", Suite::busy,
-          "members", Suite::members,
-          "stop-signs", Suite::stopSigns,
-          "empty-mounts", Suite::emptyMounts,
-          "elections", Suite::elections,
-          "crashes", Suite::crashes,
-          "mixed", Suite::mixed,
-          "storm", Suite::storm,
-          "full", Suite::full,
-          "leases", Suite::leases);
+      Map.ofEntries(
+          Map.entry("busy", Suite::busy),
+          Map.entry("members", Suite::members),
+          Map.entry("stop-signs", Suite::stopSigns),
+          Map.entry("old-data", Suite::oldData),
+          Map.entry("empty-mounts", Suite::emptyMounts),
+          Map.entry("elections", Suite::elections),
+          Map.entry("crashes", Suite::crashes),
+          Map.entry("mixed", Suite::mixed),
+          Map.entry("storm", Suite::storm),
+          Map.entry("full", Suite::full),
+          Map.entry("leases", Suite::leases));
 
   private Suite() {}
 
@@ -87,6 +88,24 @@ public final class Suite {
         .withDuration(Duration.ofSeconds(40))
         .withWithout(
             allBut(Fault.MEMBERSHIP_CHANGE, Fault.INTERRUPTED_CHANGE, Fault.DELAY, Fault.UPGRADE));
+  }
+
+  /**
+   * Returns a run in which releases change, and members crash, links break and leaders fail around
+   * the upgrade; another one for each number. Half of these runs begin with old data.
+   */
+  public static SeedLine oldData(long number) {
+    long seed =
+        seedFrom(
+            number * 10_000,
+            faults ->
+                faults.degree(Fault.UPGRADE) > 0.3
+                    && faults.degree(Fault.INTERRUPTED_CHANGE) > 0.5
+                    && faults.has(Fault.CRASH)
+                    && faults.has(Fault.PARTITION));
+    return (number % 3 == 0 ? full(seed) : storm(seed))
+        .withNodes(number % 2 == 0 ? 3 : 5)
+        .withDuration(Duration.ofSeconds(30));
   }
 
   /**

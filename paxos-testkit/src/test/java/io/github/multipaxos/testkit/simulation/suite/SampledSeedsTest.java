@@ -57,6 +57,16 @@ class SampledSeedsTest {
 
   @Test
   @Tag("full")
+  void findNothingWhileOldDataIsRaised() {
+    RunTotals totals = run(Suite::oldData, Math.max(20, SEEDS / 2));
+
+    assertThat(totals.coverage())
+        .contains("old data raised", "leader changed while old data is raised")
+        .contains("CRASH while old data is raised", "PARTITION while old data is raised");
+  }
+
+  @Test
+  @Tag("full")
   void findNothingWhenElectionsHappenAtTheWorstMoments() {
     RunTotals totals = run(Suite::elections, Math.max(6, SEEDS / 4));
 
