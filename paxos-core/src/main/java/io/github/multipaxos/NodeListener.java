@@ -20,15 +20,4 @@ package io.github.multipaxos;
 public interface NodeListener {
   /** Handles one event. */
   void onEvent(NodeEvent event);
-
-  /**
-   * Calls {@link #onEvent}. A node calls this method only on a listener that was compiled against
-   * the interface without {@code onEvent}, and therefore does not implement it.
-   *
-   * @deprecated Implement and call {@link #onEvent}.
-   */
-  @Deprecated
-  default void happened(NodeEvent event) {
-    onEvent(event);
-  }
 }

@@ -7,11 +7,8 @@ import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.spi.Traffic;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -86,69 +83,6 @@ public record NodeStatus(
     long damagedRecords,
     Optional<Duration> certificateValidity,
     Optional<String> failure) {
-
-  /**
-   * Creates the status of a node in a cluster whose voters are this node and the keys of {@code
-   * connected}. The node knows of no slot beyond {@code chosenSlot}, and has no delay, shortage,
-   * damage or certificate to report.
-   *
-   * @deprecated Use the canonical constructor.
-   */
-  @Deprecated
-  public NodeStatus(
-      Identity identity,
-      Role role,
-      Optional<NodeId> leader,
-      Ballot ballot,
-      long chosenSlot,
-      long appliedSlot,
-      long snapshotSlot,
-      Optional<SnapshotTransfer> transfer,
-      int pendingOperations,
-      long pendingBytes,
-      SortedMap<NodeId, Boolean> connected,
-      SortedSet<NodeId> awaited,
-      Optional<String> failure) {
-    this(
-        identity,
-        role,
-        leader,
-        ballot,
-        chosenSlot,
-        chosenSlot,
-        appliedSlot,
-        snapshotSlot,
-        transfer,
-        pendingOperations,
-        pendingBytes,
-        membersOf(identity.node(), connected.keySet()),
-        peersOf(connected),
-        Collections.emptySortedMap(),
-        awaited,
-        Duration.ZERO,
-        Duration.ZERO,
-        Optional.empty(),
-        0,
-        Optional.empty(),
-        failure);
-  }
-
-  private static ClusterConfiguration membersOf(NodeId self, Set<NodeId> others) {
-    Set<NodeId> voters = new TreeSet<>(others);
-    voters.add(self);
-    return ClusterConfiguration.first(voters);
-  }
-
-  private static SortedMap<NodeId, PeerStatus> peersOf(SortedMap<NodeId, Boolean> connected) {
-    SortedMap<NodeId, PeerStatus> peers = new TreeMap<>();
-    connected.forEach(
-        (peer, isConnected) ->
-            peers.put(
-                peer,
-                new PeerStatus(
-                    "", isConnected, Optional.empty(), OptionalLong.empty(), Traffic.NONE)));
-    return peers;
-  }
 
   /**
    * Returns whether this node is live and ready, with the reasons. Those of {@link

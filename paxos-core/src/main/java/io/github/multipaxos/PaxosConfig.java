@@ -176,55 +176,6 @@ public record PaxosConfig(
         !upgradeDelay.isNegative(), "upgradeDelay must not be negative, was " + text(upgradeDelay));
   }
 
-  /**
-   * Creates a configuration with the default {@link #upgradeDelay}.
-   *
-   * @deprecated Use {@link #builder}.
-   */
-  @Deprecated
-  public PaxosConfig(
-      Duration tick,
-      Duration heartbeat,
-      Duration electionTimeout,
-      Duration retransmit,
-      Duration operationTimeout,
-      Duration closeTimeout,
-      int windowSlots,
-      long windowBytes,
-      int batchBytes,
-      int maxCommandBytes,
-      int maxPendingOperations,
-      long maxPendingBytes,
-      long inboxBytes,
-      long applyQueueBytes,
-      boolean applyApart,
-      long snapshotBytes,
-      long transferBytesPerSecond,
-      Duration leaseDuration,
-      double clockDrift) {
-    this(
-        tick,
-        heartbeat,
-        electionTimeout,
-        retransmit,
-        operationTimeout,
-        closeTimeout,
-        windowSlots,
-        windowBytes,
-        batchBytes,
-        maxCommandBytes,
-        maxPendingOperations,
-        maxPendingBytes,
-        inboxBytes,
-        applyQueueBytes,
-        applyApart,
-        snapshotBytes,
-        transferBytesPerSecond,
-        leaseDuration,
-        clockDrift,
-        defaults().upgradeDelay());
-  }
-
   /** Returns a duration as a setting is written, such as {@code 0.02s}. */
   private static String text(Duration time) {
     return time.toString().substring(2).toLowerCase(Locale.ROOT);

@@ -144,23 +144,6 @@ public sealed interface Message {
       this(ballot, firstSlot, throughSlot, chosenThrough, firstRetained, 0, votes, 0);
     }
 
-    /**
-     * Creates a promise of an acceptor whose clock reads 0.
-     *
-     * @deprecated Use the canonical constructor. A transport must carry {@link #clockMillis}.
-     */
-    @Deprecated
-    public Promise(
-        Ballot ballot,
-        long firstSlot,
-        long throughSlot,
-        long chosenThrough,
-        long firstRetained,
-        long faultyThrough,
-        SortedMap<Long, Vote> votes) {
-      this(ballot, firstSlot, throughSlot, chosenThrough, firstRetained, faultyThrough, votes, 0);
-    }
-
     @Override
     public long bytes() {
       return 96 + votes.values().stream().mapToLong(vote -> 32 + vote.bytes()).sum();
@@ -202,15 +185,6 @@ public sealed interface Message {
    * @param promised the higher ballot that the sender has promised
    */
   record Nack(Ballot rejected, Ballot promised) implements Message {
-    /**
-     * Returns {@link #rejected}.
-     *
-     * @deprecated Use {@link #rejected}.
-     */
-    @Deprecated
-    public Ballot asked() {
-      return rejected();
-    }
   }
 
   /**
@@ -267,27 +241,6 @@ public sealed interface Message {
     /** Creates an acknowledgement that grants no lease, and has no state hash or clock reading. */
     public HeartbeatAck(Ballot ballot, long round, long chosenThrough) {
       this(ballot, round, chosenThrough, 0, StateHash.NONE, 0);
-    }
-
-    /**
-     * Creates an acknowledgement without a state hash or clock reading.
-     *
-     * @deprecated Use the canonical constructor. A transport must carry {@link #clockMillis}.
-     */
-    @Deprecated
-    public HeartbeatAck(Ballot ballot, long round, long chosenThrough, long guardMillis) {
-      this(ballot, round, chosenThrough, guardMillis, StateHash.NONE, 0);
-    }
-
-    /**
-     * Creates an acknowledgement without a clock reading.
-     *
-     * @deprecated Use the canonical constructor. A transport must carry {@link #clockMillis}.
-     */
-    @Deprecated
-    public HeartbeatAck(
-        Ballot ballot, long round, long chosenThrough, long guardMillis, StateHash state) {
-      this(ballot, round, chosenThrough, guardMillis, state, 0);
     }
   }
 

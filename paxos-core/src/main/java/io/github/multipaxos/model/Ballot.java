@@ -94,14 +94,4 @@ public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
     long attempt = counter & (1L << ATTEMPT_BITS) - 1;
     return (epoch() == 0 ? "" : epoch() + ":") + attempt + "." + node;
   }
-
-  /**
-   * Returns {@link #counter}.
-   *
-   * @deprecated Use {@link #counter}.
-   */
-  @Deprecated
-  public long round() {
-    return counter();
-  }
 }

@@ -20,13 +20,6 @@ public record Boots(long boot, List<Long> bootIds) {
   /** The maximum number of boot ids in the history; the oldest ids are dropped first. */
   public static final int MAX_BOOT_IDS = 256;
 
-  /**
-   * The same as {@link #MAX_BOOT_IDS}.
-   *
-   * @deprecated Use {@link #MAX_BOOT_IDS}.
-   */
-  @Deprecated public static final int MOST = MAX_BOOT_IDS;
-
   /** The history of a directory that has never been opened. */
   public static final Boots NONE = new Boots(0, List.of());
 
@@ -78,35 +71,5 @@ public record Boots(long boot, List<Long> bootIds) {
   public String toString() {
     String bootId = bootIds.isEmpty() ? "" : " with id " + Long.toHexString(bootId());
     return boot + bootId + ", knows " + bootIds.size();
-  }
-
-  /**
-   * Returns {@link #bootId}.
-   *
-   * @deprecated Use {@link #bootId}.
-   */
-  @Deprecated
-  public long process() {
-    return bootId();
-  }
-
-  /**
-   * Calls {@link #bootIdOf}.
-   *
-   * @deprecated Use {@link #bootIdOf}.
-   */
-  @Deprecated
-  public OptionalLong processOf(long ofBoot) {
-    return bootIdOf(ofBoot);
-  }
-
-  /**
-   * Returns {@link #bootIds}.
-   *
-   * @deprecated Use {@link #bootIds}.
-   */
-  @Deprecated
-  public List<Long> processes() {
-    return bootIds();
   }
 }

@@ -38,32 +38,11 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
     }
 
     /**
-     * Creates a batch whose elapsed time is 0.
-     *
-     * @deprecated Use {@link #CommandBatch(long, long, List)}. A log or transport must keep {@link
-     *     #elapsedMillis}, or the clocks of the replicas diverge.
-     */
-    @Deprecated
-    public CommandBatch(long timeMillis, List<Command> commands) {
-      this(timeMillis, 0, commands);
-    }
-
-    /**
      * Returns the timestamp of the batch: the latest time that the wall clocks of a quorum had
      * reached when the leader created it, in milliseconds since the Unix epoch.
      */
     public long clockMillis() {
       return clockMillis;
-    }
-
-    /**
-     * Returns {@link #clockMillis}.
-     *
-     * @deprecated Use {@link #clockMillis}.
-     */
-    @Deprecated
-    public long timeMillis() {
-      return clockMillis();
     }
 
     /**

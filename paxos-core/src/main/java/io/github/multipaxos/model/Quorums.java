@@ -46,14 +46,4 @@ public record Quorums(int votes, int prepare, int accept) {
   public boolean isMajority() {
     return equals(majority(votes));
   }
-
-  /**
-   * Returns {@link #votes}, which is the number of voters if each has one vote.
-   *
-   * @deprecated Use {@link #votes}.
-   */
-  @Deprecated
-  public int voters() {
-    return votes;
-  }
 }

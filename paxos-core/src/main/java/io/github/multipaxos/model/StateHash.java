@@ -22,17 +22,6 @@ public record StateHash(long slot, long basis, long hash) {
   public static final int EVERY_SLOTS = 64;
 
   /**
-   * Creates a hash with basis 0.
-   *
-   * @deprecated Use {@link #StateHash(long, long, long)}. A transport must carry the basis, or
-   *     replicas cannot compare their hashes.
-   */
-  @Deprecated
-  public StateHash(long slot, long hash) {
-    this(slot, 0, hash);
-  }
-
-  /**
    * Returns whether the two hashes prove that replicas have diverged: they have the same slot and
    * basis, but different values. From level 7 on, replicas also compare the parts of hashes with
    * different bases.

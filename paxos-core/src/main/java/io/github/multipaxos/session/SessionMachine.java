@@ -257,16 +257,6 @@ public final class SessionMachine<C, R>
     return table.cachedResultBytes();
   }
 
-  /**
-   * Returns {@link #cachedResultBytes}.
-   *
-   * @deprecated Use {@link #cachedResultBytes}.
-   */
-  @Deprecated
-  public long answerBytes() {
-    return cachedResultBytes();
-  }
-
   @Override
   public StateMachine<?, ?> innermost() {
     return machine.innermost();

@@ -32,15 +32,6 @@ public sealed interface SessionReply<R> {
    */
   record Opened<R>(SessionId session, long ttlMillis, int maxInFlightCommands)
       implements SessionReply<R> {
-    /**
-     * Returns {@link #maxInFlightCommands}.
-     *
-     * @deprecated Use {@link #maxInFlightCommands}.
-     */
-    @Deprecated
-    public int windowSequences() {
-      return maxInFlightCommands();
-    }
   }
 
   /** The time to live of the session was renewed. */

@@ -304,16 +304,5 @@ public interface DurableLog extends AutoCloseable {
 
     /** Called when a {@link #shortage} has ended. */
     default void shortageEnded() {}
-
-    /**
-     * Calls {@link #shortage}. The shortage lasts until {@link #shortageEnded} is called or the
-     * node is restarted.
-     *
-     * @deprecated Use {@link #shortage}.
-     */
-    @Deprecated
-    default void shortOfSpace(String reason) {
-      shortage(reason);
-    }
   }
 }

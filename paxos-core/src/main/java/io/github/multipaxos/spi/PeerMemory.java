@@ -63,24 +63,4 @@ public interface PeerMemory {
    * make it durable by the time the log is closed.
    */
   void reject();
-
-  /**
-   * Returns {@link #isRejected}.
-   *
-   * @deprecated Use {@link #isRejected}.
-   */
-  @Deprecated
-  default boolean isDisowned() {
-    return isRejected();
-  }
-
-  /**
-   * Calls {@link #reject}.
-   *
-   * @deprecated Use {@link #reject}.
-   */
-  @Deprecated
-  default void disown() {
-    reject();
-  }
 }

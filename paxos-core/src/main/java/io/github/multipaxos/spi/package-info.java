@@ -29,33 +29,6 @@
  * <p>A {@code TableMachine} can use your log or transport too. For that, call {@code Replica.start}
  * with a function that sets them on the builder of the node. Tables on disk work only with {@code
  * FileLog}.
- *
- * <h2>A log or a transport of the first release</h2>
- *
- * <ul>
- *   <li>Implement the new abstract methods as their Javadoc says. A wrapper must also forward the
- *       default methods. {@code DurableLog.open} takes the initial voters.
- *   <li>{@code FailureListener.shortOfSpace} is {@code shortage}, and {@code shortageEnded} ends
- *       it. {@code Acquaintance} and its {@code process} are {@code KnownPeer} and its {@code
- *       bootId}; also store {@code reached}. The methods {@code note}, {@code isDisowned} and
- *       {@code disown} of {@code PeerMemory} are {@code put}, {@code isRejected} and {@code
- *       reject}.
- *   <li>{@code Receiver.handshake} takes the place of {@code vouched} and {@code disowned}.
- *   <li>Also store and send {@code StopSign} and {@code CommandBatch.elapsedMillis}. Also send
- *       {@code clockMillis} of {@code Promise} and {@code HeartbeatAck}, {@code Decrees.prefix} and
- *       {@code StateHash.basis}. Decode all of them with their canonical constructors.
- *   <li>Also send {@code Introduction}, {@code Reachability}, {@code Relayed}, {@code
- *       MembershipRequest}, {@code MembershipRefused} and {@code SupportedVersions}.
- *   <li>{@code Canvass}, {@code CanvassAnswer} and {@code TakeOver} are {@code PreVoteRequest},
- *       {@code PreVoteResponse} and {@code TimeoutNow}. {@code AskIndex}, {@code Index} and {@code
- *       AskSnapshot} are {@code ReadIndexRequest}, {@code ReadIndexResponse} and {@code
- *       SnapshotRequest}, and the component {@code ask} is {@code requestId}. {@code
- *       Refused.Reason} is {@code Refused.Cause}. {@code Decrees}, {@code Fetch}, {@code Forward},
- *       {@code SnapshotPart} and {@code Refused} are top-level types.
- * </ul>
- *
- * <p>{@code paxos migrate} does not convert a log of your own. Read the old state with your old
- * program, and propose commands that rebuild it in a new cluster.
  */
 @NullMarked
 package io.github.multipaxos.spi;

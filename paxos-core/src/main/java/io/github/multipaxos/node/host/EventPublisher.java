@@ -5,7 +5,6 @@ import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.UserCode;
-import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -35,7 +34,7 @@ final class EventPublisher implements Runnable {
   private boolean isHeld;
 
   EventPublisher(NodeListener listener, FailStop failStop) {
-    this(new CopyOnWriteArrayList<>(List.of(withOnEvent(listener))), failStop);
+    this(new CopyOnWriteArrayList<>(List.of(listener)), failStop);
   }
 
   /** Creates a publisher for a thread-safe list to which others may add. */
@@ -53,23 +52,7 @@ final class EventPublisher implements Runnable {
 
   /** Adds a listener, which receives the events that are published from now on. */
   void add(NodeListener listener) {
-    listeners.add(withOnEvent(listener));
-  }
-
-  /**
-   * Adapts a class or lambda that was compiled when {@code happened} was the abstract method.
-   * Calling {@code happened} on every listener would bypass {@code onEvent} in proxies, mocks and
-   * classes that have both.
-   */
-  @SuppressWarnings("deprecation")
-  static NodeListener withOnEvent(NodeListener listener) {
-    try {
-      int modifiers = listener.getClass().getMethod("onEvent", NodeEvent.class).getModifiers();
-      return Modifier.isAbstract(modifiers) ? listener::happened : listener;
-    } catch (NoSuchMethodException | NoClassDefFoundError e) {
-      // Reflection fails in a native image, or if another method names an absent optional class.
-      return listener;
-    }
+    listeners.add(listener);
   }
 
   /** Queues an event. Never waits for the listener. */

@@ -88,7 +88,7 @@ public final class NodeSlot<C, R> {
         new HeldOperations<>(
             first.config().maxPendingOperations(), guest::nanos, guest.callbacks());
     if (tenancy != null) {
-      tenancy.listeners().add(EventPublisher.withOnEvent(first.listener()));
+      tenancy.listeners().add(first.listener());
     }
     if (guest.isDeferred()) {
       first.attachments().feeds().forEach(it -> it.driver().onRestore(new Moment(0, 0)));
@@ -413,7 +413,7 @@ public final class NodeSlot<C, R> {
     if (tenancy == null) {
       Objects.requireNonNull(node).addListener(listener);
     } else {
-      tenancy.listeners().add(EventPublisher.withOnEvent(listener));
+      tenancy.listeners().add(listener);
     }
   }
 

@@ -351,14 +351,4 @@ public final class Session<C, R> {
   public long completedThrough() {
     return sequences.completedThrough();
   }
-
-  /**
-   * Returns {@link #completedThrough}.
-   *
-   * @deprecated Use {@link #completedThrough}.
-   */
-  @Deprecated
-  public long settledThrough() {
-    return completedThrough();
-  }
 }

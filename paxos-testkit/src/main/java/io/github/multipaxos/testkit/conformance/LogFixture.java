@@ -9,18 +9,8 @@ public interface LogFixture {
   /** Returns a new, empty storage at each call. The test class removes it after the test. */
   LogStorage newStorage() throws Exception;
 
-  /** Returns how long a check waits for an expected event before it fails. */
+  /** Returns how long a check waits for an expected event before it fails: 20 seconds. */
   default Duration timeout() {
-    return patience();
-  }
-
-  /**
-   * Returns the default of {@link #timeout}: 20 seconds.
-   *
-   * @deprecated Override and call {@link #timeout}.
-   */
-  @Deprecated
-  default Duration patience() {
     return Duration.ofSeconds(20);
   }
 

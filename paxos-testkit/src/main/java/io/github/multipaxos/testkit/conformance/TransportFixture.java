@@ -19,18 +19,8 @@ public interface TransportFixture {
    */
   Transport newTransport() throws Exception;
 
-  /** Returns how long a check waits for an expected event before it fails. */
+  /** Returns how long a check waits for an expected event before it fails: 20 seconds. */
   default Duration timeout() {
-    return patience();
-  }
-
-  /**
-   * Returns the default of {@link #timeout}: 20 seconds.
-   *
-   * @deprecated Override and call {@link #timeout}.
-   */
-  @Deprecated
-  default Duration patience() {
     return Duration.ofSeconds(20);
   }
 

@@ -57,26 +57,6 @@ public final class MemorySnapshots implements SnapshotStore {
     return true;
   }
 
-  /**
-   * Calls {@link #discardIncompleteDownload}.
-   *
-   * @deprecated Use {@link #discardIncompleteDownload}.
-   */
-  @Deprecated
-  public void losePart() {
-    discardIncompleteDownload();
-  }
-
-  /**
-   * Calls {@link #corrupt}.
-   *
-   * @deprecated Use {@link #corrupt}.
-   */
-  @Deprecated
-  public boolean rot(int at) {
-    return corrupt(at);
-  }
-
   @Override
   public synchronized List<SnapshotId> list() {
     List<SnapshotId> list = new ArrayList<>(ids.values());

@@ -116,18 +116,4 @@ public enum Fault {
    * before any of them has decided that slot.
    */
   INTERRUPTED_CHANGE;
-
-  /**
-   * The same as {@link #LEADERSHIP_TRANSFER}.
-   *
-   * @deprecated Use {@link #LEADERSHIP_TRANSFER}.
-   */
-  @Deprecated public static final Fault HAND_OVER = LEADERSHIP_TRANSFER;
-
-  /**
-   * The same as {@link #COMPETING_CANDIDATE}.
-   *
-   * @deprecated Use {@link #COMPETING_CANDIDATE}.
-   */
-  @Deprecated public static final Fault USURPER = COMPETING_CANDIDATE;
 }

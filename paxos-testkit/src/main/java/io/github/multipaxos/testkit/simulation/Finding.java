@@ -32,22 +32,6 @@ public record Finding(
     lastLines = List.copyOf(lastLines);
   }
 
-  /**
-   * Creates a finding without {@link #lastCommands}.
-   *
-   * @deprecated Use the canonical constructor.
-   */
-  @Deprecated
-  public Finding(
-      SeedLine line,
-      SimulationFailure failure,
-      String faults,
-      Duration at,
-      String phase,
-      List<String> lastLines) {
-    this(line, failure, faults, at, phase, List.of(), lastLines);
-  }
-
   static Finding of(Run<?, ?> run, SeedLine line, SimulationFailure failure) {
     failure.setLogged(run.logged());
     return new Finding(

@@ -33,13 +33,4 @@ public record Report(
     long unknown,
     long traceHash,
     Coverage coverage) {
-  /**
-   * Returns {@link #requested}.
-   *
-   * @deprecated Use {@link #requested}.
-   */
-  @Deprecated
-  public long asked() {
-    return requested();
-  }
 }

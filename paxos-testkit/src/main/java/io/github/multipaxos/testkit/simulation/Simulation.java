@@ -264,16 +264,6 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
     return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer, parts);
   }
 
-  /**
-   * Calls {@link #observer}.
-   *
-   * @deprecated Use {@link #observer}.
-   */
-  @Deprecated
-  public Simulation<M, C, R> watch(Watch<C, R> watch) {
-    return observer(watch);
-  }
-
   /** Returns the run as one line. */
   public SeedLine line() {
     return line;

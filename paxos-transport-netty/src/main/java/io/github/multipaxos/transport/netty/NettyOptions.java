@@ -77,39 +77,6 @@ public record NettyOptions(
         "spin must be 0 to 100 ms, was " + spin);
   }
 
-  /**
-   * Creates settings for plain text on a loopback address. For other addresses, call {@link
-   * #withTls} or {@link #onTrustedNetwork} on the result.
-   *
-   * @deprecated Use {@link #builder}.
-   */
-  @Deprecated
-  public NettyOptions(
-      int maxFrameBytes,
-      long outboundBytes,
-      Duration connectTimeout,
-      Duration handshakeTimeout,
-      Duration minReconnect,
-      Duration maxReconnect,
-      Duration keepAlive,
-      Duration silenceTimeout,
-      Duration spin,
-      Optional<InetSocketAddress> listen) {
-    this(
-        maxFrameBytes,
-        outboundBytes,
-        connectTimeout,
-        handshakeTimeout,
-        minReconnect,
-        maxReconnect,
-        keepAlive,
-        silenceTimeout,
-        spin,
-        listen,
-        Optional.empty(),
-        false);
-  }
-
   private static void requirePositive(String name, Duration value) {
     require(
         value.toMillis() > 0 && value.toMillis() <= Integer.MAX_VALUE,
@@ -125,16 +92,6 @@ public record NettyOptions(
   /** Returns the default settings. */
   public static NettyOptions defaults() {
     return builder().build();
-  }
-
-  /**
-   * Returns {@link #listen}.
-   *
-   * @deprecated Use {@link #listen}.
-   */
-  @Deprecated
-  public Optional<InetSocketAddress> bind() {
-    return listen();
   }
 
   /**
@@ -328,16 +285,6 @@ public record NettyOptions(
     public Builder listen(InetSocketAddress listen) {
       this.listen = Optional.of(listen);
       return this;
-    }
-
-    /**
-     * Calls {@link #listen}.
-     *
-     * @deprecated Use {@link #listen}.
-     */
-    @Deprecated
-    public Builder bind(InetSocketAddress bind) {
-      return listen(bind);
     }
 
     /** Checks the settings and returns them. */

@@ -74,7 +74,7 @@ class DelaysTest {
 
     @Override
     public boolean receive(NodeId from, Message message) {
-      int number = (int) ((Message.Nack) message).promised().round();
+      int number = (int) ((Message.Nack) message).promised().counter();
       received.add(number);
       note("message " + number);
       return hasRoom;
