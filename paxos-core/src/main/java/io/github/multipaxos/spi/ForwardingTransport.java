@@ -2,16 +2,12 @@ package io.github.multipaxos.spi;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * intercept incoming ones, and call {@code super} to pass them on.
  *
  * <p>Prefer this class to a wrapper that implements the interfaces directly. Such a wrapper
- * compiles without forwarding the default methods of {@link Transport.Receiver}, but the handshake
- * needs them to detect a wrong or outdated data directory (rules N5, N8, N9 and N13).
+ * compiles without forwarding the default methods, but the node needs them to detect a lost data
+ * directory (rule N13) and a leader that has ended.
  *
  * <p>An overriding method must keep the guarantees of {@link Transport}. In particular, {@code
  * send} and {@code receive} are called by several threads and must neither block nor throw. To drop
@@ -35,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * of one type, also check the message inside a {@code Relayed}. Dropping a member's messages leaves
  * its connection open, so stop a node instead to test your health checks and alerts.
  */
-@SuppressWarnings("deprecation") // the handshake calls these methods, so that overrides see it
 public abstract class ForwardingTransport implements Transport, Transport.Receiver {
 
   private final Transport transport;
@@ -114,53 +109,13 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   }
 
   @Override
+  public Handshake handshake(Identity self, String address, PeerMemory peers) {
+    return receiver().handshake(self, address, peers);
+  }
+
+  @Override
   public boolean receive(NodeId from, Message message) {
     return receiver().receive(from, message);
-  }
-
-  @Override
-  public LogPosition position() {
-    return receiver().position();
-  }
-
-  @Override
-  public SortedSet<NodeId> firstMembers() {
-    return receiver().firstMembers();
-  }
-
-  @Override
-  public VoterDirectories directories() {
-    return receiver().directories();
-  }
-
-  @Override
-  public boolean isNamedVoter() {
-    return receiver().isNamedVoter();
-  }
-
-  @Override
-  public long clusterId() {
-    return receiver().clusterId();
-  }
-
-  @Override
-  public void presented(NodeId peer, long clusterId) {
-    receiver().presented(peer, clusterId);
-  }
-
-  @Override
-  public void namedBy(NodeId peer) {
-    receiver().namedBy(peer);
-  }
-
-  @Override
-  public Versions supported() {
-    return receiver().supported();
-  }
-
-  @Override
-  public Versions used() {
-    return receiver().used();
   }
 
   @Override
@@ -181,22 +136,6 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   @Override
   public void gone(NodeId peer) {
     receiver().gone(peer);
-  }
-
-  @Override
-  public void confirmed(NodeId peer) {
-    receiver().confirmed(peer);
-  }
-
-  @Override
-  public void rejected(NodeId peer, String detail) {
-    receiver().rejected(peer, detail);
-  }
-
-  @Override
-  public void mistaken(
-      NodeId peer, long expected, SortedSet<NodeId> firstMembers, VoterDirectories directories) {
-    receiver().mistaken(peer, expected, firstMembers, directories);
   }
 
   private Receiver receiver() {

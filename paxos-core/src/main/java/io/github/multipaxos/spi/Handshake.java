@@ -1,9 +1,6 @@
 package io.github.multipaxos.spi;
 
-import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.identity.HandshakeRules;
-import java.util.Objects;
 
 /**
  * Decides with which peers a node exchanges messages. It refuses another cluster, a data directory
@@ -14,23 +11,16 @@ import java.util.Objects;
  * Greeting}s. Each node {@linkplain #call calls} every other member, and calls back a node that has
  * called it. Two nodes therefore have two {@link Meeting}s, and each node sends its messages on the
  * connection of its own call. When both meetings are open, the transport reports {@link
- * Transport.Receiver#connected}. Thread-safe.
+ * Transport.Receiver#connected}. Only the library extends this class. Thread-safe.
  */
-public final class Handshake {
+public abstract class Handshake {
 
-  private final HandshakeRules rules;
-
-  Handshake(Identity self, String address, PeerMemory peers, Transport.Receiver node) {
-    this.rules = new HandshakeRules(self, address, peers, node);
-  }
+  /** Called only by the library. */
+  protected Handshake() {}
 
   /** Returns the meeting for a connection that this node has opened to {@code peer}. */
-  public Meeting call(NodeId peer, Meeting.Connection connection) {
-    return rules.meeting(Objects.requireNonNull(peer, "peer"), connection);
-  }
+  public abstract Meeting call(NodeId peer, Meeting.Connection connection);
 
   /** Returns the meeting for a connection that this node has accepted from an unknown caller. */
-  public Meeting answer(Meeting.Connection connection) {
-    return rules.meeting(null, connection);
-  }
+  public abstract Meeting answer(Meeting.Connection connection);
 }

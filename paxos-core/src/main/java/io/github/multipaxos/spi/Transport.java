@@ -2,16 +2,11 @@ package io.github.multipaxos.spi;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -97,7 +92,7 @@ public interface Transport extends AutoCloseable {
   /**
    * Returns how long after its start a node can expect that every running peer that can reach it
    * has called. A first member with an empty log listens for so long before it votes (rule N13).
-   * Zero if peers need no time, or if the transport does not use the {@link Handshake}. May be
+   * Zero if peers need no time. May be
    * called before {@link #start}.
    */
   default Duration redialTime() {
@@ -113,12 +108,12 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
-   * Returns whether this transport exchanges the ids of clusters when it connects, as every
-   * transport does that uses the {@link Handshake}. With such a transport, a new cluster is
-   * upgraded before it is ready, so that it has an id. May be called before {@link #start}.
+   * Returns whether this transport exchanges the ids of clusters, as the {@link Handshake} does.
+   * Only a simulated network without connections returns false. May be called before {@link
+   * #start}.
    */
   default boolean exchangesClusterIds() {
-    return false;
+    return true;
   }
 
   /**
@@ -151,26 +146,13 @@ public interface Transport extends AutoCloseable {
   interface Receiver {
     /**
      * Returns the handshake for the connections of a transport, which calls this method once, from
-     * {@link Transport#start}. Such a transport calls none of the deprecated methods, and returns
-     * true from {@link Transport#exchangesClusterIds}.
-     *
-     * <p>The handshake reaches the node through the deprecated methods of this receiver. A wrapper
-     * therefore forwards either this method or all of those.
+     * {@link Transport#start}. The node accepts no peer, and a new member never votes, without it.
      *
      * @param self the argument of {@code start}
      * @param address the {@code host:port} at which peers can call this node; empty if it has none
      * @param peers the argument of {@code start}
      */
-    default Handshake handshake(Identity self, String address, PeerMemory peers) {
-      return new Handshake(self, address, peers, this);
-    }
-
-    /**
-     * Called by the {@link #handshake} when it accepts a voter whose configuration names this
-     * node's data directory as that of a voter too (rule N12). No transport calls this method; a
-     * wrapper forwards it.
-     */
-    default void namedBy(NodeId peer) {}
+    Handshake handshake(Identity self, String address, PeerMemory peers);
 
     /**
      * Receives a message. The message is always accepted; the return value applies back-pressure.
@@ -181,101 +163,6 @@ public interface Transport extends AutoCloseable {
      *     from all peers until {@link Transport#resume}, and delivers only what it has already read
      */
     boolean receive(NodeId from, Message message);
-
-    /**
-     * Returns the highest ballot and slot that are durable in this node's log (rule N8). A network
-     * transport reports this position to its peers periodically, and stores the positions reported
-     * by them in its {@link PeerMemory}. Called by any thread.
-     *
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    default LogPosition position() {
-      return LogPosition.NONE;
-    }
-
-    /**
-     * Returns the initial members of the cluster; empty if this node joined later. Nodes that were
-     * first started with different members refuse each other (rule N5); see {@link
-     * io.github.multipaxos.model.Epoch#agreesWith}. Called by any thread.
-     *
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    default SortedSet<NodeId> firstMembers() {
-      return Collections.emptySortedSet();
-    }
-
-    /**
-     * Returns the random ids (incarnations) of the voters' data directories, where known. A network
-     * transport exchanges these ids with each peer when it connects, and refuses the peer if the
-     * comparison shows that the peer belongs to a different cluster (rule N9). Called by any
-     * thread.
-     *
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    default VoterDirectories directories() {
-      return VoterDirectories.NONE;
-    }
-
-    /**
-     * Returns whether this node's configuration names its data directory as that of a voter. A peer
-     * that knows another directory under this node's id then lags behind (rule N10). The transport
-     * does not report that refusal as {@link #rejected}, and tries again. It still reports the
-     * refusal of a copy or of an old release. Called by any thread.
-     *
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    default boolean isNamedVoter() {
-      return false;
-    }
-
-    /**
-     * Returns the id of this node's cluster; 0 if it knows none. A network transport sends it to
-     * each peer when it connects, and refuses a peer that has another id, unless one of the two is
-     * 0 (rule N11). Called by any thread.
-     *
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    default long clusterId() {
-      return 0;
-    }
-
-    /**
-     * Called with the id that a peer has sent, or with 0, once the transport has decided to accept
-     * the peer, and before it stores the peer in its {@link PeerMemory}. A joining node adopts the
-     * first id, so {@link #clusterId} may change. The transport checks no other peer between
-     * reading {@code clusterId} and this call.
-     *
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    default void presented(NodeId peer, long clusterId) {}
-
-    /**
-     * Returns the newest feature level and command version that this node supports. A network
-     * transport sends them to each peer when it connects. Called by any thread.
-     *
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    default Versions supported() {
-      return new Versions(Versions.NEWEST_LEVEL, 1);
-    }
-
-    /**
-     * Returns the cluster's active feature level and command version, as far as this node knows
-     * (rule M11). A network transport refuses peers that do not support them. Called by any thread.
-     *
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    default Versions used() {
-      return Versions.FIRST;
-    }
 
     /**
      * Called when an {@link Error}, such as an {@link OutOfMemoryError}, was thrown on a thread of
@@ -304,68 +191,5 @@ public interface Transport extends AutoCloseable {
      * election, but no data.
      */
     default void gone(NodeId peer) {}
-
-    /**
-     * Called when {@code peer} confirms this node's data directory: the peer has durably recorded
-     * its identity and boot count, and has never seen another directory under this node's id.
-     * Called before {@link #connected}, possibly several times.
-     *
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    void confirmed(NodeId peer);
-
-    /**
-     * Called when {@code peer} rejects this node permanently. There are two causes: the peer has
-     * seen this node's id with a different data directory or with a newer state of this directory
-     * (rule N3), or this node does not support the cluster's active feature level or command
-     * version (rule M11). The node stops, except that a voter may ignore a rejection by a
-     * non-voter. If this node's data directory was rejected as a copy or as outdated, the transport
-     * has already called {@link PeerMemory#reject}.
-     *
-     * <p>Not called if the rejecting peer's own data directory differs from the one that this node
-     * has recorded for it, because that peer may belong to another cluster (rule N7). See also
-     * {@link #isNamedVoter}.
-     *
-     * @param detail a sentence from the peer that says what happened and what to do
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    void rejected(NodeId peer, String detail);
-
-    /**
-     * Called when a peer with the same cluster name has reached this node, but knows another data
-     * directory under this node's id. Either the peer belongs to another cluster (rule N7), or this
-     * node has lost its directory; the node decides whether it stops (rule N13). May be called for
-     * each attempt of the peer, which need not be a member.
-     *
-     * @param expected the random id (incarnation) of the directory that the peer knows
-     * @param firstMembers the peer's {@link #firstMembers}
-     * @param directories the peer's {@link #directories}
-     * @deprecated Use {@link #handshake}, which calls this method.
-     */
-    @Deprecated
-    default void mistaken(
-        NodeId peer, long expected, SortedSet<NodeId> firstMembers, VoterDirectories directories) {}
-
-    /**
-     * Calls {@link #confirmed}.
-     *
-     * @deprecated Use {@link #handshake}.
-     */
-    @Deprecated
-    default void vouched(NodeId peer) {
-      confirmed(peer);
-    }
-
-    /**
-     * Calls {@link #rejected}.
-     *
-     * @deprecated Use {@link #handshake}.
-     */
-    @Deprecated
-    default void disowned(NodeId peer, String detail) {
-      rejected(peer, detail);
-    }
   }
 }

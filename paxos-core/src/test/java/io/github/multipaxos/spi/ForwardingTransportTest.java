@@ -27,17 +27,12 @@ class ForwardingTransportTest {
       Map.of(
           boolean.class,
           false,
-          long.class,
-          7L,
           NodeId.class,
           NodeId.of(7),
           String.class,
           "why",
           Optional.class,
           Optional.of(7));
-
-  private static final List<String> CALL_THE_OTHERS =
-      List.of("start", "handshake", "vouched", "disowned");
 
   private record Call(Method method, List<Object> arguments) {}
 
@@ -57,7 +52,7 @@ class ForwardingTransportTest {
   static Stream<Method> methods() {
     return Stream.of(Transport.class, Receiver.class)
         .flatMap(type -> Arrays.stream(type.getMethods()))
-        .filter(method -> !CALL_THE_OTHERS.contains(method.getName()));
+        .filter(method -> !method.getName().equals("start"));
   }
 
   @BeforeEach

@@ -25,10 +25,5 @@ public final class NoPeers implements Transport {
   public void resume() {}
 
   @Override
-  public boolean exchangesClusterIds() {
-    return true;
-  }
-
-  @Override
   public void close() {}
 }

@@ -12,17 +12,16 @@ import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.node.group.HostResources;
 import io.github.multipaxos.node.identity.FoundingGuard;
 import io.github.multipaxos.node.identity.KnownCluster;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.node.identity.NamedDirectories;
 import io.github.multipaxos.node.identity.VotingAdmission;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.storage.DurablePosition;
 import io.github.multipaxos.protocol.step.Event;
-import io.github.multipaxos.spi.Transport;
 import java.util.SortedSet;
 
 /** Handles the peer messages and connection events that the transport delivers. */
-@SuppressWarnings("deprecation") // the handshake and older transports call these methods
-final class PeerReceiver implements Transport.Receiver {
+final class PeerReceiver implements LocalNode {
 
   private final Group<?, ?> group;
   private final KnownCluster cluster;

@@ -4,7 +4,6 @@ import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.identity.Statement.Claims;
 import io.github.multipaxos.node.identity.Statement.Refused;
-import io.github.multipaxos.spi.Transport;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,7 +14,6 @@ import java.util.SortedSet;
  * Compares the ids of the clusters (rule N11). If one of the nodes knows none, compares the initial
  * members (rule N5) and the random ids of the voters' data directories (rule N9).
  */
-@SuppressWarnings("deprecation") // only transports are to stop calling these methods
 final class ClusterCheck {
 
   private static final String REMEDY =
@@ -28,10 +26,10 @@ final class ClusterCheck {
           + " cluster, remove it, and start a node with a new id and an empty data directory";
 
   private final NodeId self;
-  private final Transport.Receiver node;
+  private final LocalNode node;
   private final KnownPeers known;
 
-  ClusterCheck(NodeId self, Transport.Receiver node, KnownPeers known) {
+  ClusterCheck(NodeId self, LocalNode node, KnownPeers known) {
     this.self = self;
     this.node = node;
     this.known = known;

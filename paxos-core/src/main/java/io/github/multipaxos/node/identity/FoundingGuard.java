@@ -324,7 +324,7 @@ public final class FoundingGuard {
 
   /**
    * Stops the node if the caller may belong to the cluster whose member it was. The arguments are
-   * those of {@link io.github.multipaxos.spi.Transport.Receiver#mistaken}. Called by any thread.
+   * those of {@link LocalNode#mistaken}. Called by any thread.
    */
   public void onMistaken(
       NodeId caller, long expected, SortedSet<NodeId> itsFirstMembers, VoterDirectories named) {

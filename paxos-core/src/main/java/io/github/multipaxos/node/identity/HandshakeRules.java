@@ -6,6 +6,7 @@ import io.github.multipaxos.node.identity.Statement.Claims;
 import io.github.multipaxos.node.identity.Statement.Reached;
 import io.github.multipaxos.node.identity.Statement.Refused;
 import io.github.multipaxos.node.state.MachineKind;
+import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.Meeting;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
@@ -18,19 +19,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what this node says in a handshake, whom it refuses, and what an answer means to it. Both
  * nodes run the same checks on each other, whatever their transport is.
- *
- * <p>It reaches the node through the deprecated methods of the receiver. A receiver or a wrapper
- * that knows only those methods therefore sees and changes a handshake like any other.
  */
-@SuppressWarnings("deprecation") // see above
-public final class HandshakeRules {
+final class HandshakeRules extends Handshake {
 
   /** The id of a replica is its generation times this, plus the id of its host. */
   private static final int HOSTS = 10_000;
 
   private final Identity self;
   private final String address;
-  private final Transport.Receiver node;
+  private final LocalNode node;
   private final PeerMemory peers;
   private final KnownPeers known;
   private final ClusterCheck cluster;
@@ -40,7 +37,7 @@ public final class HandshakeRules {
   private final Map<NodeId, Long> laterIds = new ConcurrentSkipListMap<>();
 
   /** Takes the arguments of {@link Transport.Receiver#handshake}, and that receiver. */
-  public HandshakeRules(Identity self, String address, PeerMemory peers, Transport.Receiver node) {
+  HandshakeRules(Identity self, String address, PeerMemory peers, LocalNode node) {
     this.self = self;
     this.address = Objects.requireNonNull(address, "address");
     this.node = node;
@@ -50,13 +47,22 @@ public final class HandshakeRules {
     this.kind = peers instanceof NamedDirectories own ? own.kind() : MachineKind.UNKNOWN;
   }
 
-  /**
-   * Returns the meeting for a new connection.
-   *
-   * @param target the node that this one calls; null if it is called
-   */
-  public Meeting meeting(@Nullable NodeId target, Meeting.Connection connection) {
+  @Override
+  public Meeting call(NodeId peer, Meeting.Connection connection) {
+    return meeting(Objects.requireNonNull(peer, "peer"), connection);
+  }
+
+  @Override
+  public Meeting answer(Meeting.Connection connection) {
+    return meeting(null, connection);
+  }
+
+  private Meeting meeting(@Nullable NodeId target, Meeting.Connection connection) {
     return new RuledMeeting(this, target, Objects.requireNonNull(connection, "connection"));
+  }
+
+  LocalNode node() {
+    return node;
   }
 
   Claims claimsFor(NodeId peer) {
@@ -171,7 +177,7 @@ public final class HandshakeRules {
         && Objects.equals(named.get(self.node()), self.incarnation())) {
       node.namedBy(NodeId.of(claims.from()));
     }
-    if (peers instanceof NamedDirectories own) { // passes every wrapper, unlike a new callback
+    if (peers instanceof NamedDirectories own) {
       own.onGreeted(NodeId.of(claims.from()), claims.supported());
     }
     return identityOf(claims);

@@ -17,7 +17,6 @@ import io.github.multipaxos.spi.Greeting;
 import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.Meeting;
 import io.github.multipaxos.spi.PeerMemory;
-import io.github.multipaxos.spi.Transport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,8 +45,7 @@ class HandshakeTest {
   private End caller;
   private End called;
 
-  @SuppressWarnings("deprecation") // a receiver that knows only the older methods
-  private static final class Node implements Transport.Receiver, PeerMemory {
+  private static final class Node implements LocalNode, PeerMemory {
     final Identity self;
     final Map<NodeId, KnownPeer> notes = new HashMap<>();
     final Queue<Runnable> unsynced = new ArrayDeque<>();

@@ -15,6 +15,7 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.TimeSource;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
@@ -33,7 +34,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Four nodes in a row: each has a link with the next one only. */
-@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class RelayTransportTest {
 
   private static final Members FOUR = Members.parse("1=a:1,2=b:1,3=c:1,4=d:1");
@@ -60,7 +60,7 @@ class RelayTransportTest {
       };
 
   /** One node's disk, its network connection, and the messages that it receives. */
-  private final class Node implements Transport, PeerMemory, Transport.Receiver {
+  private final class Node implements Transport, PeerMemory, LocalNode {
     private final int id;
     private final Map<NodeId, KnownPeer> met = new HashMap<>();
     private final List<String> heard = new ArrayList<>();
@@ -153,12 +153,6 @@ class RelayTransportTest {
 
     @Override
     public void disconnected(NodeId peer, String reason) {}
-
-    @Override
-    public void confirmed(NodeId peer) {}
-
-    @Override
-    public void rejected(NodeId peer, String sentence) {}
   }
 
   @BeforeEach

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
@@ -25,8 +26,7 @@ import java.util.function.BooleanSupplier;
  * Starts a transport for a check, and records everything that its receiver is told. It only sends
  * what the check requests.
  */
-@SuppressWarnings("deprecation") // the handshake calls these methods, and so do older transports
-final class PeerProbe implements Transport.Receiver, AutoCloseable {
+final class PeerProbe implements LocalNode, AutoCloseable {
 
   /** A message with its sender and the thread that delivered it. */
   record ReceivedMessage(NodeId from, Message message, Thread thread) {}

@@ -4,6 +4,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.Meeting;
@@ -65,6 +66,11 @@ public final class NodeEndpoint implements Transport {
     return Objects.requireNonNull(owner).handshake();
   }
 
+  /** Returns the node behind this endpoint, for what a handshake would ask and tell it. */
+  public LocalNode node() {
+    return LocalNode.of(handshake());
+  }
+
   /** Returns the receiver with which this endpoint was started. */
   public Receiver receiver() {
     return Objects.requireNonNull(owner).receiver();
@@ -99,18 +105,16 @@ public final class NodeEndpoint implements Transport {
   }
 
   /** Tells the node that a peer rejects it. */
-  @SuppressWarnings("deprecation") // a connectionless network has no handshake that would call it
   public void reject(NodeId peer, String detail) {
-    report(() -> receiver().rejected(peer, detail));
+    report(() -> node().rejected(peer, detail));
   }
 
   void report(Runnable event) {
     delivery.report(event);
   }
 
-  @SuppressWarnings("deprecation") // a connectionless network has no handshake that would call it
   void connectConfirmed(NodeId peer) {
-    connect(peer, () -> receiver().confirmed(peer));
+    connect(peer, () -> node().confirmed(peer));
   }
 
   /** Reports a connection, unless it exists. {@code first} is part of the same event. */

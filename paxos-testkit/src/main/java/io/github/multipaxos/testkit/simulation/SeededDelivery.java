@@ -201,14 +201,13 @@ final class SeededDelivery implements SimulatedNetwork, Delivery {
    * Returns whether the target's release can decode a message. A node that is too old for the
    * cluster is rejected by its peers, as in a handshake.
    */
-  @SuppressWarnings("deprecation") // the model tier has no handshake that would call them
   private boolean isUnderstood(NodeEndpoint target, Packet packet) {
     NodeEndpoint sender = network.endpoint(packet.from());
     if (sender == null) {
       return false;
     }
-    Versions supported = target.receiver().supported();
-    Optional<String> tooOld = supported.whyTooOld(packet.to(), sender.receiver().used());
+    Versions supported = target.node().supported();
+    Optional<String> tooOld = supported.whyTooOld(packet.to(), sender.node().used());
     tooOld.ifPresent(sentence -> target.reject(packet.from(), sentence));
     return tooOld.isEmpty() && ProtocolVersion.of(packet.message()) <= supported.level();
   }

@@ -154,11 +154,4 @@ final class WatchedTransport extends ForwardingTransport {
       super.disconnected(peer, reason);
     }
   }
-
-  @Override
-  @SuppressWarnings("deprecation") // the handshake calls it
-  public void rejected(NodeId peer, String detail) {
-    super.rejected(peer, detail);
-    wake.run();
-  }
 }

@@ -7,22 +7,24 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
+import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
 import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.concurrent.CountDownLatch;
 
 /** Transports that break one promise each. */
-@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 final class BrokenTransports {
 
   private BrokenTransports() {}
@@ -322,17 +324,11 @@ final class BrokenTransports {
   }
 
   static Transport confirmingInSilence(Transport transport) {
-    return new InterceptedTransport(transport) {
-      @Override
-      public void confirmed(NodeId peer) {}
-    };
+    return bypassing(transport, "confirmed", null);
   }
 
   static Transport refusingInSilence(Transport transport) {
-    return new InterceptedTransport(transport) {
-      @Override
-      public void rejected(NodeId peer, String sentence) {}
-    };
+    return bypassing(transport, "rejected", null);
   }
 
   static Transport forgettingWhomItHasMet(Transport transport) {
@@ -393,10 +389,25 @@ final class BrokenTransports {
   }
 
   static Transport takingAnyMembers(Transport transport) {
+    return bypassing(transport, "firstMembers", Collections.emptySortedSet());
+  }
+
+  /** Returns a transport whose handshake gets this result instead of calling a node's method. */
+  private static Transport bypassing(Transport transport, String name, Object result) {
     return new InterceptedTransport(transport) {
       @Override
-      public SortedSet<NodeId> firstMembers() {
-        return Collections.emptySortedSet();
+      public Handshake handshake(Identity self, String address, PeerMemory peers) {
+        LocalNode node = LocalNode.of(super.handshake(self, address, peers));
+        InvocationHandler handler =
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("handshake")) {
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
+              }
+              return method.getName().equals(name) ? result : method.invoke(node, arguments);
+            };
+        Class<?>[] types = {LocalNode.class};
+        return ((LocalNode) Proxy.newProxyInstance(types[0].getClassLoader(), types, handler))
+            .handshake(self, address, peers);
       }
     };
   }

@@ -11,6 +11,7 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.network.MessageNetwork;
 import io.github.multipaxos.testkit.network.Packet;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class MemoryNetworkTest {
 
   private static final NodeId ONE = NodeId.of(1);
@@ -241,7 +241,7 @@ class MemoryNetworkTest {
   }
 
   private Transport.Receiver recorder(int id) {
-    return new Transport.Receiver() {
+    return new LocalNode() {
       @Override
       public boolean receive(NodeId from, Message message) {
         seen.add(id + " <" + from + " " + ((Message.Chosen) message).through());
@@ -257,9 +257,6 @@ class MemoryNetworkTest {
       public void disconnected(NodeId peer, String reason) {
         seen.add(id + " -" + peer);
       }
-
-      @Override
-      public void confirmed(NodeId peer) {}
 
       @Override
       public void rejected(NodeId peer, String sentence) {

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
@@ -25,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rule N12: node 4 learns the first slots, and is down while the cluster gets its id. */
-@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class JoinerWithNoopsTest {
 
   private static final Duration SETTLED = Duration.ofSeconds(10);
@@ -111,8 +111,9 @@ class JoinerWithNoopsTest {
       @Override
       public void start(Identity self, Members members, PeerMemory notes, Receiver receiver)
           throws IOException {
+        LocalNode node = LocalNode.of(receiver.handshake(self, "", notes));
         for (int peer = 1; peer <= 3; peer++) {
-          receiver.presented(NodeId.of(peer), id);
+          node.presented(NodeId.of(peer), id);
         }
         super.start(self, members, notes, receiver);
       }

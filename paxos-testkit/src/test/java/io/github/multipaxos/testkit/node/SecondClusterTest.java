@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.ForwardingTransport;
+import io.github.multipaxos.spi.Handshake;
+import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
@@ -28,22 +32,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules N13 and N14: first members on empty directories, and the strangers that resemble them. */
-@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class SecondClusterTest {
 
   private static final Duration SETTLED = Duration.ofSeconds(10);
   private static final Duration REDIAL = Duration.ofSeconds(5); // longer than an election takes
   private static final String SECOND_CLUSTER = "must not found a second cluster";
 
-  private final Map<Integer, Transport.Receiver> receivers = new HashMap<>();
+  private final Map<Integer, LocalNode> nodes = new HashMap<>();
   private final Map<Integer, MemoryDisk> realDisks = new HashMap<>();
   private DrivenCluster<Long, Long> cluster;
   private int first;
   private int size;
 
-  private static final class Redialled extends ForwardingTransport {
+  private final class Redialled extends ForwardingTransport {
     Redialled(Transport transport) {
       super(transport);
+    }
+
+    @Override
+    public Handshake handshake(Identity self, String address, PeerMemory peers) {
+      Handshake handshake = super.handshake(self, address, peers);
+      nodes.put(self.node().value(), LocalNode.of(handshake));
+      return handshake;
     }
 
     @Override
@@ -59,14 +69,7 @@ class SecondClusterTest {
     cluster = Echo.cluster(first);
     cluster.advance(SETTLED);
     for (int id = 1; id <= first; id++) {
-      int node = id;
-      cluster.wrapTransport(
-          id,
-          transport -> {
-            Redialled redialled = new Redialled(transport);
-            receivers.put(node, redialled);
-            return redialled;
-          });
+      cluster.wrapTransport(id, Redialled::new);
       cluster.kill(id);
       cluster.start(id);
     }
@@ -233,7 +236,7 @@ class SecondClusterTest {
     SortedMap<NodeId, Long> directories = new TreeMap<>();
     IntStream.rangeClosed(1, itsVoters).forEach(id -> directories.put(NodeId.of(id), 900L + id));
     Members founders = DrivenCluster.members(itsFirstMembers);
-    receivers
+    nodes
         .get(1)
         .mistaken(
             NodeId.of(caller),

@@ -8,13 +8,16 @@ import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.NodeSlot;
 import io.github.multipaxos.node.host.SharedThreads;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.ForwardingTransport;
-import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.spi.Handshake;
+import io.github.multipaxos.spi.PeerMemory;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -288,27 +291,29 @@ class SharedThreadsTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // the method that the handshake calls
   void aStartDoesNotWaitForListeningAndACallerThatStopsOneGroupStopsAll() {
     TestMember<Journal> other = started(group());
-    CompletableFuture<Transport.Receiver> receiver = new CompletableFuture<>();
+    CompletableFuture<LocalNode> node = new CompletableFuture<>();
     TestMember<Journal> emptied =
         group()
             .transport(
-                plain -> {
-                  ForwardingTransport redialled =
-                      new ForwardingTransport(plain) {
-                        @Override
-                        public Duration redialTime() {
-                          return Duration.ofHours(1);
-                        }
-                      };
-                  receiver.complete(redialled);
-                  return redialled;
-                });
+                plain ->
+                    new ForwardingTransport(plain) {
+                      @Override
+                      public Handshake handshake(Identity self, String address, PeerMemory peers) {
+                        Handshake handshake = super.handshake(self, address, peers);
+                        node.complete(LocalNode.of(handshake));
+                        return handshake;
+                      }
+
+                      @Override
+                      public Duration redialTime() {
+                        return Duration.ofHours(1);
+                      }
+                    });
     emptied.start();
 
-    receiver
+    node
         .join()
         .mistaken(NodeId.of(4), 901, new TreeSet<>(), new VoterDirectories(new TreeMap<>()));
 

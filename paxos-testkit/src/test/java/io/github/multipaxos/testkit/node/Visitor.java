@@ -5,6 +5,7 @@ import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Stands in for a member that does nothing but connect and disconnect. */
-@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 final class Visitor {
 
   private final Cluster<?> cluster;
@@ -46,7 +46,7 @@ final class Visitor {
 
   /** Ignores messages, and counts down the latch when a peer connects. */
   private record ConnectionLatch(CountDownLatch connected, SortedSet<NodeId> firstMembers)
-      implements Transport.Receiver {
+      implements LocalNode {
 
     void awaitMeeting() {
       try {
@@ -70,11 +70,5 @@ final class Visitor {
 
     @Override
     public void disconnected(NodeId peer, String reason) {}
-
-    @Override
-    public void confirmed(NodeId peer) {}
-
-    @Override
-    public void rejected(NodeId peer, String sentence) {}
   }
 }

@@ -180,11 +180,6 @@ public final class NettyTransport implements Transport {
     return started().certificateValidity();
   }
 
-  @Override
-  public boolean exchangesClusterIds() {
-    return true;
-  }
-
   /** Returns the bytes sent to and received from a peer, excluding TLS and TCP overhead. */
   @Override
   public Traffic traffic(NodeId peer) {

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Traffic;
@@ -54,6 +55,7 @@ final class Network {
   private final Connections connections;
   private final PeerTable peers;
   private final Transport.Receiver receiver;
+  private final LocalNode localNode;
   private final SplittableRandom random = new SplittableRandom();
   private final ReadGate gate;
   private final Listener listener;
@@ -110,6 +112,7 @@ final class Network {
         new Connections(
             loops, resolver, options, seat == null ? local : local.withUris(seat::uriOf), seat);
     this.receiver = receiver;
+    this.localNode = LocalNode.of(local.handshake());
     this.peers = new PeerTable(self.node(), members, this::stateFor);
     this.gate = new ReadGate(loops);
     this.listener = new Listener(peers, receiver, gate, log, seat);
@@ -317,9 +320,8 @@ final class Network {
     peers.all().forEach(peer -> peer.dialler().drain());
   }
 
-  @SuppressWarnings("deprecation") // the handshake does not say whether the position has changed
   private void check() {
-    if (seat != null && !seat.isCheckDue(receiver.position(), System.nanoTime())) {
+    if (seat != null && !seat.isCheckDue(localNode.position(), System.nanoTime())) {
       return;
     }
     for (PeerState peer : peers.all()) {

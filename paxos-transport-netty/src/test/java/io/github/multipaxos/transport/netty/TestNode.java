@@ -8,6 +8,7 @@ import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
 import java.util.Collections;
@@ -23,8 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A transport and a receiver that remembers what it was given. */
-@SuppressWarnings("deprecation") // a receiver that knows only the older methods
-final class TestNode implements Transport.Receiver, AutoCloseable {
+final class TestNode implements LocalNode, AutoCloseable {
 
   private volatile LogPosition position = LogPosition.NONE;
   private volatile SortedSet<NodeId> firstMembers = Collections.emptySortedSet();

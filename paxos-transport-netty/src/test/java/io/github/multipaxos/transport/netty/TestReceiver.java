@@ -5,8 +5,8 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.PeerMemory;
-import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.handshake.Local;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,8 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The node behind a handshake that runs without a transport. */
-@SuppressWarnings("deprecation") // the handshake calls these methods
-public final class TestReceiver implements Transport.Receiver {
+public final class TestReceiver implements LocalNode {
 
   /** The directories of this node that callers have expected in vain. */
   public final List<Long> mistakes = new ArrayList<>();
@@ -88,10 +87,4 @@ public final class TestReceiver implements Transport.Receiver {
 
   @Override
   public void disconnected(NodeId peer, String reason) {}
-
-  @Override
-  public void confirmed(NodeId peer) {}
-
-  @Override
-  public void rejected(NodeId peer, String detail) {}
 }

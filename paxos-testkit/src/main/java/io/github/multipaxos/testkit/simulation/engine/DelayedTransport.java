@@ -5,7 +5,6 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.ForwardingTransport;
-import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
@@ -24,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class DelayedTransport extends ForwardingTransport {
 
-  private record Owner(NodeId id, Receiver receiver) {}
-
   /** What is on its way from one peer. */
   private static final class Incoming {
     int count;
@@ -38,7 +35,7 @@ final class DelayedTransport extends ForwardingTransport {
   /** What waits for the node's back-pressure to end. Each item returns false to renew that. */
   private final Queue<BooleanSupplier> arrived = new ArrayDeque<>();
 
-  private @Nullable Owner owner;
+  private @Nullable NodeId id;
   private volatile boolean isPaused;
   private volatile boolean isClosed;
 
@@ -50,17 +47,12 @@ final class DelayedTransport extends ForwardingTransport {
   @Override
   public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
       throws IOException {
-    owner = new Owner(self.node(), receiver);
+    id = self.node();
     super.start(self, members, peers, receiver);
   }
 
-  private Owner owner() {
-    return Objects.requireNonNull(owner, "the transport has not been started");
-  }
-
-  @Override
-  public Handshake handshake(Identity self, String address, PeerMemory peers) {
-    return owner().receiver().handshake(self, address, peers);
+  private NodeId id() {
+    return Objects.requireNonNull(id, "the transport has not been started");
   }
 
   @Override
@@ -85,7 +77,7 @@ final class DelayedTransport extends ForwardingTransport {
 
   /** The refusal of a new connection takes a round trip. */
   private void redial(NodeId peer) {
-    long roundTrip = driver.delays().roundTripNanos(owner().id(), peer);
+    long roundTrip = driver.delays().roundTripNanos(id(), peer);
     if (roundTrip > 0) {
       driver.after(
           roundTrip,
@@ -108,7 +100,7 @@ final class DelayedTransport extends ForwardingTransport {
 
   private boolean carry(NodeId peer, BooleanSupplier item) {
     Incoming link = incoming.computeIfAbsent(peer, it -> new Incoming());
-    long delay = driver.delays().drawLinkNanos(peer, owner().id());
+    long delay = driver.delays().drawLinkNanos(peer, id());
     if (delay == 0 && link.count == 0 && !isPaused) {
       return item.getAsBoolean();
     }

@@ -294,11 +294,6 @@ final class StreamTransport implements Transport {
   }
 
   @Override
-  public boolean exchangesClusterIds() {
-    return true;
-  }
-
-  @Override
   public void resume() {
     resumes++;
     if (isPaused) {

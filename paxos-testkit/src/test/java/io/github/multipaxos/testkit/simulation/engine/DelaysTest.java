@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the delays on a driver's bare transports and logs. */
-@SuppressWarnings("deprecation") // a receiver must have the old methods of the handshake
 class DelaysTest {
 
   private static final NodeId ONE = NodeId.of(1);
@@ -46,7 +46,7 @@ class DelaysTest {
   }
 
   /** A node that only sends numbers, and tells what happens to it if it is node 2. */
-  private final class End implements Transport.Receiver {
+  private final class End implements LocalNode {
     final Transport transport = driver.newTransport();
     final List<Integer> received = new ArrayList<>();
     final NodeId id;
@@ -94,12 +94,6 @@ class DelaysTest {
     public void gone(NodeId peer) {
       note("gone");
     }
-
-    @Override
-    public void confirmed(NodeId peer) {}
-
-    @Override
-    public void rejected(NodeId peer, String detail) {}
   }
 
   private List<End> pair() throws IOException {

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class StreamNetworkTest {
   private static final NodeId ONE = NodeId.of(1);
   private static final NodeId TWO = NodeId.of(2);
@@ -69,7 +69,7 @@ class StreamNetworkTest {
   }
 
   /** What arrives at a node. */
-  private static final class RecordingReceiver implements Transport.Receiver {
+  private static final class RecordingReceiver implements LocalNode {
     private final List<Message> received = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     private boolean hasRoom = true;
@@ -89,9 +89,6 @@ class StreamNetworkTest {
     public void disconnected(NodeId peer, String reason) {
       events.add("disconnected");
     }
-
-    @Override
-    public void confirmed(NodeId peer) {}
 
     @Override
     public void rejected(NodeId peer, String sentence) {

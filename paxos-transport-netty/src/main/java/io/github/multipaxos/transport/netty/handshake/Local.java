@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty.handshake;
 
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
@@ -38,7 +39,6 @@ public record Local(
    * exceeds the node's highest supported feature level, so a simulation can imitate an earlier
    * release by lowering that level. A level above the newest version uses that version.
    */
-  @SuppressWarnings("deprecation") // the level is needed before the first greeting
   public static Local of(
       Identity self,
       String address,
@@ -47,10 +47,11 @@ public record Local(
       int maxFrameBytes,
       Optional<BiPredicate<X509Certificate, NodeId>> names,
       Predicate<NodeId> isActive) {
-    int version = Math.min(ProtocolVersion.NEWEST, receiver.supported().level());
+    Handshake handshake = receiver.handshake(self, address, peers);
+    int version = Math.min(ProtocolVersion.NEWEST, LocalNode.of(handshake).supported().level());
     return new Local(
         self,
-        receiver.handshake(self, address, peers),
+        handshake,
         version,
         maxFrameBytes,
         names,
