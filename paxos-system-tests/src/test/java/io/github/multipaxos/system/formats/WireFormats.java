@@ -77,7 +77,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** The frames of each version of the protocol that this release speaks. */
+/** The frames of the wire protocol. */
 final class WireFormats {
 
   private static final Path SCHEMA =
@@ -92,10 +92,7 @@ final class WireFormats {
 
   static List<Format> all() {
     List<Format> all = new ArrayList<>();
-    for (int version = ProtocolVersion.OLDEST; version <= ProtocolVersion.NEWEST; version++) {
-      all.add(frames(version));
-    }
-    all.get(all.size() - 1).covering(Frame.class);
+    all.add(frames(ProtocolVersion.NEWEST).covering(Frame.class));
     // A new field that the examples leave at zero is not written, so only the schema shows it.
     all.add(
         new Format("wire-schema", ProtocolVersion.NEWEST).computed("fields", WireFormats::schema));
@@ -181,22 +178,12 @@ final class WireFormats {
   private static Format frames(int version) {
     Format format = new Format("wire", version);
     format.value("Hello-" + version, FRAMES, hello(version));
-    format.values(FRAMES, new Frame.Alive(POSITION));
-    if (version >= 5) {
-      format.value("Alive-with-id", FRAMES, new Frame.Alive(POSITION, -46));
-    }
+    format.values(FRAMES, new Frame.Alive(POSITION, 0));
+    format.value("Alive-with-id", FRAMES, new Frame.Alive(POSITION, -46));
     for (RefusalReason reason : RefusalReason.values()) {
-      if (version >= 6 || reason != RefusalReason.OTHER_KIND) {
-        format.value("Refusal-" + reason.name(), FRAMES, new Refusal(reason, "node 2 says “no”"));
-      }
+      format.value("Refusal-" + reason.name(), FRAMES, new Refusal(reason, "node 2 says “no”"));
     }
-    messages()
-        .forEach(
-            (name, message) -> {
-              if (ProtocolVersion.of(message) <= version) {
-                format.value(name, FRAMES, new Frame.MessageFrame(message));
-              }
-            });
+    messages().forEach((name, it) -> format.value(name, FRAMES, new Frame.MessageFrame(it)));
     return format;
   }
 
@@ -218,8 +205,8 @@ final class WireFormats {
         "host-c:7003",
         Versions.supported(version, 7),
         new VoterDirectories(new TreeMap<>(Map.of(NodeId.of(3), -44L, NodeId.of(200), 45L))),
-        version < 3 ? 0 : -46,
-        version < 6 ? "" : "sessions/plain");
+        -46,
+        "sessions/plain");
   }
 
   private static Map<String, Message> messages() {
@@ -232,7 +219,6 @@ final class WireFormats {
     named.put("Prepare-unreleased", new Message.Prepare(BALLOT, 301));
     named.put("Heartbeat-zeros", new Message.Heartbeat(Ballot.NONE, 0, 0, 0));
 
-    // Version 1 does not have the members of an upgraded cluster, in whichever message.
     Decree upgrade = stopSign(UPGRADED);
     Message accept = new Message.Accept(BALLOT, 301, upgrade, 299);
     named.put("Accept-upgraded", accept);
@@ -241,7 +227,7 @@ final class WireFormats {
     named.put("MembershipRequest-upgraded", new MembershipRequest(BALLOT, UPGRADED));
     named.put("Relayed-upgraded", new Relayed(NodeId.of(3), -41, NodeId.of(4), 2, accept));
 
-    // Flat lists need version 4. The second command continues the run of the first.
+    // The second command continues the run of the first.
     CommandList run =
         CommandList.numbered(
             new CommandId(NodeId.of(4), 11, 500), List.of(pattern(3), pattern(130)));
@@ -256,7 +242,6 @@ final class WireFormats {
     named.put(
         "Relayed-flat", new Relayed(NodeId.of(3), -41, NodeId.of(4), 2, new Forward(BALLOT, flat)));
 
-    // Extensions need version 7.
     named.put(
         "Extension", new Extension(NodeId.of(3), -41, 300, Bytes.wrap(pattern(50))).envelope());
     return named;

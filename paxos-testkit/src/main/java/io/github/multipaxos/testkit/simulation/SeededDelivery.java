@@ -15,7 +15,6 @@ import io.github.multipaxos.testkit.network.NodeEndpoint;
 import io.github.multipaxos.testkit.network.Packet;
 import io.github.multipaxos.testkit.simulation.engine.SimulatedNetwork;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
-import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -198,7 +197,7 @@ final class SeededDelivery implements SimulatedNetwork, Delivery {
   }
 
   /**
-   * Returns whether the target's release can decode a message. A node that is too old for the
+   * Returns whether the target's release gets a message. A node that is too old for the
    * cluster is rejected by its peers, as in a handshake.
    */
   private boolean isUnderstood(NodeEndpoint target, Packet packet) {
@@ -209,7 +208,7 @@ final class SeededDelivery implements SimulatedNetwork, Delivery {
     Versions supported = target.node().supported();
     Optional<String> tooOld = supported.whyTooOld(packet.to(), sender.node().used());
     tooOld.ifPresent(sentence -> target.reject(packet.from(), sentence));
-    return tooOld.isEmpty() && ProtocolVersion.of(packet.message()) <= supported.level();
+    return tooOld.isEmpty();
   }
 
   /**

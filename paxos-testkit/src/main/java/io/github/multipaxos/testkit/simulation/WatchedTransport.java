@@ -9,7 +9,6 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -60,15 +59,6 @@ final class WatchedTransport extends ForwardingTransport {
 
   /** Checks invariant I24: the node's release can decode what it receives. */
   private void requireKnown(NodeId from, Message message) {
-    int version = world.releases().of(node).level(); // each level has a protocol version
-    SimulationFailure.require(
-        ProtocolVersion.of(message) <= version,
-        "I24",
-        "node %s receives %s from %s, which its protocol version %s lacks",
-        node,
-        message,
-        from,
-        version);
     SimulationFailure.require(
         world.releases().of(node).hasFlatBatches() || !FlatLists.areIn(message),
         "I24",

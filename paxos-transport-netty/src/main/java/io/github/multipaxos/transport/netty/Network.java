@@ -338,14 +338,6 @@ final class Network {
   }
 
   private void reportDrops(Member peer, SendQueue queue) {
-    if (queue.takeDroppedNewerDecree()) {
-      log.warn(
-          "older " + peer.id(),
-          "cannot send an upgrade of the cluster to peer="
-              + peer.id()
-              + " reason=\"it runs an older release\"; start it with the new release, because the"
-              + " cluster accepts no commands until a quorum has voted for the upgrade");
-    }
     long dropped = queue.takeDropped();
     if (dropped > 0) {
       log.warn(

@@ -242,11 +242,10 @@ final class PeerLink {
     } else if (connected) {
       problem = new ConnectionProblem(Kind.UNREACHABLE, reason);
     }
-    Peer peer = changed.peer();
-    if (both && !connected && peer != null) {
+    if (both && !connected) {
       connected = true;
       LOG.debug("connected peer={} remote={}", node, dialled.remote());
-      queue.open(peer.version());
+      queue.open();
       if (seat != null) {
         seat.connected(node);
       }

@@ -22,8 +22,6 @@ final class SendQueue {
   private final long maxBulkBytes;
   private long queuedBytes;
   private boolean open;
-  private int version;
-  private boolean hasDroppedNewerDecree;
   private long dropped;
   private long reported;
 
@@ -32,16 +30,9 @@ final class SendQueue {
     this.maxBulkBytes = maxBytes - Math.min(MAX_RESERVE_BYTES, maxBytes / 4);
   }
 
-  /**
-   * Queues a message, or drops it if the peer is not connected, if the queue is full, or if the
-   * peer's wire protocol version does not support this message.
-   */
+  /** Queues a message, or drops it if the peer is not connected or the queue is full. */
   synchronized boolean offer(SharedFrame message) {
     if (!open) {
-      return false;
-    }
-    if (message.version() > version) {
-      hasDroppedNewerDecree |= message.isBulk();
       return false;
     }
     long limit = message.isBulk() ? maxBulkBytes : maxBytes;
@@ -64,13 +55,8 @@ final class SendQueue {
     return message;
   }
 
-  /**
-   * Starts accepting messages, because the peer is connected.
-   *
-   * @param agreed the wire protocol version on which both nodes have agreed
-   */
-  synchronized void open(int agreed) {
-    version = agreed;
+  /** Starts accepting messages, because the peer is connected. */
+  synchronized void open() {
     open = true;
   }
 
@@ -85,16 +71,6 @@ final class SendQueue {
     queuedBytes = 0;
     open = false;
     return all;
-  }
-
-  /**
-   * Returns whether, since the last call, a message was dropped because it contained a decree that
-   * the peer's wire protocol version cannot encode.
-   */
-  synchronized boolean takeDroppedNewerDecree() {
-    boolean hasDropped = hasDroppedNewerDecree;
-    hasDroppedNewerDecree = false;
-    return hasDropped;
   }
 
   /** Returns how many messages have been dropped because the queue was full. */

@@ -6,7 +6,6 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
-import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,7 +23,6 @@ final class SharedFrame {
 
   private final Message message;
   private final long bytes;
-  private final int version;
   private final AtomicInteger references = new AtomicInteger();
   private @Nullable ByteBuf encoded; // used by the event loop only
   private long bodyBytes; // used by the event loop only
@@ -32,7 +30,6 @@ final class SharedFrame {
   SharedFrame(Message message) {
     this.message = message;
     this.bytes = message.bytes();
-    this.version = ProtocolVersion.of(message);
   }
 
   /** Returns whether this frame wraps {@code other}, compared by identity. */
@@ -43,11 +40,6 @@ final class SharedFrame {
   /** Returns the approximate size of the message. */
   long bytes() {
     return bytes;
-  }
-
-  /** Returns the oldest wire protocol version that supports this message. */
-  int version() {
-    return version;
   }
 
   /** Returns whether the message is of a type that can carry commands or snapshot data. */

@@ -3,6 +3,7 @@ package io.github.multipaxos.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.handshake.Peer;
@@ -350,7 +351,7 @@ class ConnectionTest {
     EmbeddedChannel channel = new EmbeddedChannel(answering(recorder));
 
     channel.writeInbound(Unpooled.copiedBuffer(hello()));
-    channel.writeInbound(Unpooled.copiedBuffer(EncodedFrame.of(Frame.Alive.INSTANCE).toArray()));
+    channel.writeInbound(Unpooled.copiedBuffer(EncodedFrame.of(new Frame.Alive(LogPosition.NONE, 0)).toArray()));
     assertThat(recorder.peer).isNull();
     assertThat(channel.<ByteBuf>readOutbound()).isNull();
     memory.holdUp(false);

@@ -10,6 +10,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.identity.RefusalReason;
@@ -514,7 +515,7 @@ class HostilePeersTest {
         await()
             .until(
                 () -> {
-                  again.say(Frame.Alive.INSTANCE);
+                  again.say(new Frame.Alive(LogPosition.NONE, 0));
                   connectThree();
                   one.sendNow(3, new ReadIndexRequest(7, 7));
                   return again.hear().equals(new Frame.MessageFrame(new ReadIndexRequest(7, 7)));

@@ -9,7 +9,6 @@ import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.handshake.Peer;
 import io.github.multipaxos.transport.netty.wire.Frame;
-import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -282,8 +281,7 @@ final class StreamTransport implements Transport {
   public void send(NodeId to, Message message) {
     StreamPair link = links.get(to);
     StreamEnd dialled = link == null ? null : link.dialled;
-    boolean isOpen = !isOver && dialled != null && dialled.isOpen();
-    if (isOpen && ProtocolVersion.of(message) <= dialled.peer().version()) {
+    if (!isOver && dialled != null && dialled.isOpen()) {
       dialled.send(new Frame.MessageFrame(message));
     }
   }

@@ -2,11 +2,9 @@ package io.github.multipaxos.transport.netty.handshake;
 
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -19,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param identity the identity of this node
  * @param handshake the node's rules
- * @param version the newest wire protocol version that this node supports
  * @param maxFrameBytes the largest frame body that this node accepts
  * @param names returns whether a certificate belongs to a node; empty if this node does not use TLS
  * @param isActive returns whether a connection with a node has received something recently
@@ -28,17 +25,12 @@ import org.jspecify.annotations.Nullable;
 public record Local(
     Identity identity,
     Handshake handshake,
-    int version,
     int maxFrameBytes,
     Optional<BiPredicate<X509Certificate, NodeId>> names,
     Predicate<NodeId> isActive,
     @Nullable Function<NodeId, String> uris) {
 
-  /**
-   * Returns the settings of a transport that is being started. Its wire protocol version never
-   * exceeds the node's highest supported feature level, so a simulation can imitate an earlier
-   * release by lowering that level. A level above the newest version uses that version.
-   */
+  /** Returns the settings of a transport that is being started. */
   public static Local of(
       Identity self,
       String address,
@@ -47,12 +39,9 @@ public record Local(
       int maxFrameBytes,
       Optional<BiPredicate<X509Certificate, NodeId>> names,
       Predicate<NodeId> isActive) {
-    Handshake handshake = receiver.handshake(self, address, peers);
-    int version = Math.min(ProtocolVersion.NEWEST, LocalNode.of(handshake).supported().level());
     return new Local(
         self,
-        handshake,
-        version,
+        receiver.handshake(self, address, peers),
         maxFrameBytes,
         names,
         isActive,
@@ -61,7 +50,7 @@ public record Local(
 
   /** Returns these settings for a replica on a host, whose certificates name hosts. */
   public Local withUris(Function<NodeId, String> ofHosts) {
-    return new Local(identity, handshake, version, maxFrameBytes, names, isActive, ofHosts);
+    return new Local(identity, handshake, maxFrameBytes, names, isActive, ofHosts);
   }
 
   String uriOf(int node) {

@@ -7,11 +7,10 @@ import io.github.multipaxos.model.NodeId;
  * A peer whose handshake succeeded.
  *
  * @param identity the peer's node id, and the random id and boot history of its data directory
- * @param version the wire protocol version that the connection uses
  * @param maxFrameBytes the largest frame body that both nodes accept
  * @param address the advertised {@code host:port} of the peer; empty if it sends none
  */
-public record Peer(Identity identity, int version, int maxFrameBytes, String address) {
+public record Peer(Identity identity, int maxFrameBytes, String address) {
 
   /** Returns the id of the peer. */
   public NodeId node() {

@@ -161,7 +161,7 @@ public final class WireHandshake {
     public void send(Greeting greeting) {
       Statement statement = Greetings.read(greeting).orElseThrow();
       if (statement instanceof Claims claims) {
-        owner.send(Hello.of(claims, local.version(), local.maxFrameBytes()));
+        owner.send(Hello.of(claims, local.maxFrameBytes()));
         if (target == null) {
           establish();
         }
@@ -169,9 +169,7 @@ public final class WireHandshake {
         ownRefusal = new Refusal(refused.reason(), refused.detail()); // sent by close
       } else {
         Reached reached = (Reached) statement;
-        boolean hasId =
-            Math.min(local.version(), theirs().version()) >= ProtocolVersion.ID_IN_KEEP_ALIVE;
-        owner.send(new Frame.Alive(reached.position(), hasId ? reached.clusterId() : 0));
+        owner.send(new Frame.Alive(reached.position(), reached.clusterId()));
       }
     }
 
@@ -248,9 +246,9 @@ public final class WireHandshake {
         + " with a member list of only itself and the members that were added";
   }
 
-  private boolean isSupported(Hello hello) {
+  private static boolean isSupported(Hello hello) {
     return hello.version() >= ProtocolVersion.OLDEST
-        && hello.oldestVersion() <= local.version()
+        && hello.oldestVersion() <= ProtocolVersion.NEWEST
         && hello.oldestVersion() <= hello.version();
   }
 
@@ -266,7 +264,6 @@ public final class WireHandshake {
                 hello.incarnation(),
                 hello.boots(),
                 hello.opened()),
-            Math.min(local.version(), hello.version()),
             Math.min(local.maxFrameBytes(), theirMaxBytes),
             hello.address()));
   }
@@ -281,11 +278,15 @@ public final class WireHandshake {
         + " supports protocol versions "
         + ProtocolVersion.OLDEST
         + " to "
-        + local.version()
+        + ProtocolVersion.NEWEST
         + ", the other side "
         + Integer.toUnsignedString(hello.oldestVersion())
         + " to "
         + Integer.toUnsignedString(hello.version())
-        + "; check that all nodes run compatible releases";
+        + (hello.version() < ProtocolVersion.OLDEST
+            ? "; stop all members, and start them with the release of node "
+                + local.node()
+                + ". To upgrade member by member, go to the release 6a99f207 first"
+            : "; check that all nodes run compatible releases");
   }
 }

@@ -12,15 +12,7 @@ public sealed interface Frame permits Hello, Refusal, Frame.Alive, Frame.Message
    * @param reached the highest ballot and slot that are durable in the sender's log
    * @param clusterId the id of the sender's cluster; 0 if it names none
    */
-  record Alive(LogPosition reached, long clusterId) implements Frame {
-    /** The keep-alive frame of a sender whose log is empty. */
-    public static final Alive INSTANCE = new Alive(LogPosition.NONE);
-
-    /** Creates the frame of a sender that names no cluster. */
-    public Alive(LogPosition reached) {
-      this(reached, 0);
-    }
-  }
+  record Alive(LogPosition reached, long clusterId) implements Frame {}
 
   /**
    * A frame that contains a Paxos message.

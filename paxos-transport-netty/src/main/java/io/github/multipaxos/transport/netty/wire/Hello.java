@@ -68,10 +68,10 @@ public record Hello(
   }
 
   /** Returns the hello that makes a node's claims. */
-  public static Hello of(Claims claims, int version, int maxFrameBytes) {
+  public static Hello of(Claims claims, int maxFrameBytes) {
     List<Long> bootIds = claims.boots().bootIds();
     return new Hello(
-        version,
+        ProtocolVersion.NEWEST,
         ProtocolVersion.OLDEST,
         claims.cluster(),
         claims.from(),

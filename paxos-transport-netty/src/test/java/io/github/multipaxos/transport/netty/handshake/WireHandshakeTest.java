@@ -144,22 +144,18 @@ class WireHandshakeTest {
 
     assertThat(answering.sent).hasSize(1);
     assertThat(answering.hello().knownIncarnation()).as("what it knew before").isZero();
-    assertThat(answering.peer).isEqualTo(new Peer(other.identity(), 2, MAX, "b:2"));
-    assertThat(dialling.peer).isEqualTo(new Peer(local.identity(), 2, MAX, ""));
+    assertThat(answering.peer).isEqualTo(new Peer(other.identity(), MAX, "b:2"));
+    assertThat(dialling.peer).isEqualTo(new Peer(local.identity(), MAX, ""));
   }
 
-  /** Releases up to version 3 refuse a keep-alive frame with an unknown field. */
   @Test
-  void namesItsClusterInAKeepAliveOnlyFromVersionFiveOn() throws Exception {
-    node.withVersions(new Versions(5, 1), Versions.FIRST).withClusterId(71);
-    Local newest = node.local(local.identity(), "", memory, MAX);
+  void namesItsClusterInAKeepAlive() throws Exception {
+    node.withClusterId(71);
+    End end = answer(new TestHello().build());
 
-    for (int version = 3; version <= 5; version++) {
-      End end = new End(newest, null).receive(new TestHello().versions(1, version).build());
-      end.handshake.keepAlive();
+    end.handshake.keepAlive();
 
-      assertThat(end.sent).endsWith(new Frame.Alive(LogPosition.NONE, version == 5 ? 71 : 0));
-    }
+    assertThat(end.sent).endsWith(new Frame.Alive(LogPosition.NONE, 71));
   }
 
   @Test
@@ -177,15 +173,22 @@ class WireHandshakeTest {
         new TestHello().versions(8, 9).build(),
         RefusalReason.UNSUPPORTED_VERSION,
         "8 to 9",
-        "1 to 2");
-    refuses(new TestHello().versions(0, 0).build(), RefusalReason.UNSUPPORTED_VERSION);
+        "7 to 7");
+    refuses(new TestHello().versions(8, 7).build(), RefusalReason.UNSUPPORTED_VERSION);
   }
 
   @Test
-  void usesTheVersionOfAnOlderNode() throws Exception {
-    End outcome = answer(new TestHello().versions(1, 1).build());
+  void refusesAnOlderVersionWithTheNextStepAndStopsNobody() throws Exception {
+    Refusal refusal = answer(new TestHello().versions(1, 6).build()).refusal;
 
-    assertThat(outcome.peer.version()).isEqualTo(1);
+    assertThat(refusal.reason()).isEqualTo(RefusalReason.UNSUPPORTED_VERSION);
+    assertThat(refusal.reason().isPermanent()).isFalse();
+    assertThat(refusal.detail()).contains("1 to 6", "stop all members", "6a99f207");
+  }
+
+  @Test
+  void takesTheHelloOfTheRelease6a99f207() throws Exception {
+    assertThat(answer(new TestHello().versions(1, 7).build()).peer).isNotNull();
   }
 
   @Test
@@ -208,7 +211,7 @@ class WireHandshakeTest {
   void takesANewerNodeThatStillSpeaksItsVersion() throws Exception {
     End outcome = answer(new TestHello().versions(1, 9).build());
 
-    assertThat(outcome.peer.version()).isEqualTo(2);
+    assertThat(outcome.peer).isNotNull();
   }
 
   @Test
@@ -359,7 +362,7 @@ class WireHandshakeTest {
   private void meetTwoAt(LogPosition... positions) throws Exception {
     End met = answer(fromTwo(22, 5, 555));
     for (LogPosition position : positions) {
-      met.receive(new Frame.Alive(position));
+      met.receive(new Frame.Alive(position, 0));
     }
   }
 
@@ -577,7 +580,7 @@ class WireHandshakeTest {
 
   @Test
   void takesNothingElseForAHandshake() {
-    assertThatThrownBy(() -> answer(Frame.Alive.INSTANCE))
+    assertThatThrownBy(() -> answer(new Frame.Alive(LogPosition.NONE, 0)))
         .isInstanceOf(MalformedFrameException.class);
   }
 }

@@ -5,17 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Message;
-import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
-import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class EncodedFrameTest {
@@ -37,21 +32,6 @@ class EncodedFrameTest {
       assertThat(inForward.getFlatCommands().toByteArray()).isEqualTo(flat);
       assertThat(inAccept.getCommandsCount()).isEqualTo(isFlat ? 0 : 3);
       assertThat(inForward.getCommandsCount()).isEqualTo(isFlat ? 0 : 3);
-      assertThat(
-              List.of(
-                  accept,
-                  forward,
-                  new Decrees(1, List.of(Decree.Noop.INSTANCE, batch), 0),
-                  new Message.Promise(
-                      Ballot.NONE,
-                      1,
-                      9,
-                      0,
-                      0,
-                      new TreeMap<>(Map.of(5L, new Vote(Ballot.NONE, batch)))),
-                  new Relayed(NodeId.of(1), 1, NodeId.of(2), 1, forward)))
-          .extracting(ProtocolVersion::of)
-          .containsOnly(isFlat ? 4 : 1);
     }
   }
 

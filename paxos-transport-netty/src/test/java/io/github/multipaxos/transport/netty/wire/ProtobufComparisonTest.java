@@ -239,7 +239,6 @@ class ProtobufComparisonTest {
     assertThat(Wire.Frame.parseFrom(body(envelope)))
         .isEqualTo(Wire.Frame.newBuilder().setExtension(fields).build());
     assertThat(decoder.decode(body(envelope))).isEqualTo(new Frame.MessageFrame(envelope));
-    assertThat(ProtocolVersion.of(envelope)).isEqualTo(7);
   }
 
   @Test

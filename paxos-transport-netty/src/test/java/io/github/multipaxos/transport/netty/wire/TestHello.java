@@ -11,8 +11,8 @@ import java.util.List;
  */
 public final class TestHello {
 
-  private int version = 1;
-  private int oldestVersion = 1;
+  private int version = ProtocolVersion.NEWEST;
+  private int oldestVersion = ProtocolVersion.OLDEST;
   private String cluster = "orders";
   private int from = 2;
   private int to = 1;
