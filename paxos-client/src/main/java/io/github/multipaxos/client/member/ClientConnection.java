@@ -246,7 +246,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
     served =
         new Served(
             new Requests<>(
-                output, channel.eventLoop(), own.gate, limits, own.load, known, rate, version),
+                output, channel.eventLoop(), own.gate, limits, own.load, known, rate),
             new Watches<>(output, channel.eventLoop(), own.gate, limits, own.load, known, rate));
     send(
         Wire.ToClient.newBuilder()

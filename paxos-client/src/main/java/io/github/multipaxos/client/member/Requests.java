@@ -73,8 +73,7 @@ final class Requests<C, R> {
       Limits limits,
       Load load,
       String principal,
-      Rate rate,
-      int version) {
+      Rate rate) {
     this.output = output;
     this.loop = new LoopQueue(loop, Wakeups.FOR_REPLIES, task -> {});
     this.gate = gate;
@@ -83,7 +82,7 @@ final class Requests<C, R> {
     this.principal = principal;
     this.keys = new SessionKeys(principal);
     this.rate = rate;
-    this.running = new RunningQuery(output, loop, version >= Protocol.SLOW_QUERIES_VERSION);
+    this.running = new RunningQuery(output, loop);
   }
 
   /** Sends the replies that wait for the end of a run in which a command blocks. */

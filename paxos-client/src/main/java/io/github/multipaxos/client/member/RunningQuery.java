@@ -19,7 +19,6 @@ final class RunningQuery {
 
   private final Output output;
   private final EventLoop loop;
-  private final boolean isReported;
 
   /** The oldest is last. A client that leaves awaits the query that was reported last. */
   private final Deque<Run> running = new ConcurrentLinkedDeque<>();
@@ -32,16 +31,15 @@ final class RunningQuery {
 
   private record Run(long id, long beganNanos) {}
 
-  RunningQuery(Output output, EventLoop loop, boolean isReported) {
+  RunningQuery(Output output, EventLoop loop) {
     this.output = output;
     this.loop = loop;
-    this.isReported = isReported;
   }
 
   /** One timer serves all queries of the connection, so a quick one costs no task of the loop. */
   void onAccepted() {
     unanswered++;
-    if (isReported && !isTicking) {
+    if (!isTicking) {
       tickLater();
     }
   }

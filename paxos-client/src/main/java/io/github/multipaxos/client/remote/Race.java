@@ -100,8 +100,6 @@ final class Race {
     ServerConnection favourite = favoursRival ? rival : present;
     if (round != null) {
       return judge(round, favoursRival);
-    } else if (sample.isQuery && !(present.takesProbes() && rival.takesProbes())) {
-      return present;
     } else if (nanos.getAsLong() - nextRoundNanos >= 0) {
       Duration timeout = Duration.ofNanos(timeoutNanos);
       Call<?> probe = sample.probe(timeout);

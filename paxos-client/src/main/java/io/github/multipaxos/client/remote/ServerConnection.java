@@ -144,10 +144,6 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     return leader() != 0 && leader() == welcome.getNode();
   }
 
-  boolean takesProbes() {
-    return welcome.getVersion() >= Protocol.SLOW_QUERIES_VERSION;
-  }
-
   /** Returns how many frames have arrived. */
   long frames() {
     return frames;

@@ -14,9 +14,6 @@ public final class Protocol {
 
   public static final int VERSION = 2;
 
-  /** The first version with probes, and with reports of running queries (rule BD4). */
-  public static final int SLOW_QUERIES_VERSION = 2;
-
   public static final String TLS = "TLSv1.3";
   public static final String DEFAULT_USER = "default";
   public static final String MAIN_GROUP = "main";

@@ -200,7 +200,7 @@ class WindowOfferTest {
     Output output = new Output(new OutputTest.Silent(channel), channel, load, why -> {});
     var gate = new Gate<>(member, Authorizer.allowingAll());
     var requests =
-        new Requests<>(output, channel.eventLoop(), gate, limits, load, "", new Rate(999, 0), 1);
+        new Requests<>(output, channel.eventLoop(), gate, limits, load, "", new Rate(999, 0));
 
     int sequence = 0;
     for (String size : List.of("100000", "100001", "100002", "65536")) {

@@ -63,7 +63,6 @@ final class PlayedMembers implements Scout.Guide, ServerConnection.Listener, Aut
     long work = 2;
 
     boolean rejects;
-    int version = Protocol.VERSION;
     long pausedUntil;
 
     Member(int id) {
@@ -109,7 +108,7 @@ final class PlayedMembers implements Scout.Guide, ServerConnection.Listener, Aut
           Wire.ToClient.newBuilder()
               .setWelcome(
                   Wire.Welcome.newBuilder()
-                      .setVersion(member.version)
+                      .setVersion(Protocol.VERSION)
                       .setNode(member.id)
                       .setCluster(cluster())
                       .setMaxPayloadBytes(1 << 20)

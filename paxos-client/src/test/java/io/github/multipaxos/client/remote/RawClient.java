@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Protocol;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +21,7 @@ final class RawClient implements AutoCloseable {
   private Socket socket;
   private DataInputStream in;
   private long lastId;
-  private int version = 1;
+  private boolean readsReports;
 
   RawClient(int port) throws IOException {
     this.port = port;
@@ -57,7 +58,7 @@ final class RawClient implements AutoCloseable {
       byte[] bytes = new byte[in.readInt()];
       in.readFully(bytes);
       Wire.ToClient frame = Wire.ToClient.parseFrom(bytes);
-      if (!frame.hasPing() && !frame.hasCluster()) {
+      if (!frame.hasPing() && !frame.hasCluster() && (readsReports || !frame.hasRunning())) {
         return frame;
       }
     }
@@ -73,21 +74,20 @@ final class RawClient implements AutoCloseable {
     return Wire.ToServer.newBuilder()
         .setHello(
             Wire.Hello.newBuilder()
-                .setVersion(1)
+                .setVersion(Protocol.VERSION)
                 .setService("tally")
                 .setUser(user)
                 .setPassword(ByteString.copyFromUtf8(password)));
   }
 
   Wire.ToClient greet(String user, String password) throws IOException {
-    Wire.ToServer.Builder hello = hello(user, password);
-    hello.getHelloBuilder().setVersion(version);
-    send(hello);
+    send(hello(user, password));
     return next();
   }
 
-  RawClient speaking(int version) {
-    this.version = version;
+  /** Lets {@link #next} return the reports of running queries too. */
+  RawClient readingReports() {
+    readsReports = true;
     return this;
   }
 

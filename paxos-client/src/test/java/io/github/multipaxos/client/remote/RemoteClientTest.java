@@ -81,7 +81,7 @@ class RemoteClientTest {
 
   /** Clients in other languages have these bytes built in. */
   @Test
-  void understandsFramesOfVersionOne() throws Exception {
+  void understandsFramesWithFixedBytes() throws Exception {
     ClientServer server = site.serve(site.single());
     site.raw(server).welcomed(); // the server has found its quorum
     RawClient client = site.raw(server);

@@ -285,19 +285,4 @@ class ScoutTest {
     assertThat(probe.getProbe())
         .isEqualTo(Wire.Query.newBuilder().setLevel(Wire.Query.Level.LEASE).build());
   }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void onlyCommandsCompareAMemberThatKnowsNoProbes(int earlier) {
-    site.member(earlier).version = 1;
-    site.connectTo(2);
-    site.load(20, () -> query(Consistency.LINEARIZABLE));
-    site.pass(5000);
-    assertThat(site.moves).isEmpty();
-    assertThat(site.openConnections()).isOne();
-
-    site.load(200, ScoutTest::command);
-    site.pass(35_000);
-    assertThat(site.moves).containsExactly("moves to 1");
-  }
 }

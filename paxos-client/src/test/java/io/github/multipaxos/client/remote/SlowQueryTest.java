@@ -8,7 +8,6 @@ import io.github.multipaxos.Coded;
 import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.SessionStatus;
-import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
@@ -134,7 +133,7 @@ class SlowQueryTest {
   @Test
   void aProbeRunsNoCodeOfTheApplication() throws Exception {
     site.service = Tally.SERVICE.withValidator(runs::add);
-    RawClient client = site.raw(site.serve(site.single())).speaking(2).welcomed();
+    RawClient client = site.raw(site.serve(site.single())).welcomed();
 
     Wire.Reply reply = client.call(RawClient.request().setProbe(Wire.Query.getDefaultInstance()));
 
@@ -144,7 +143,7 @@ class SlowQueryTest {
 
   @Test
   void reportsTheRunningQueryAndStartsNoOtherForAClientThatHasLeft() throws Exception {
-    RawClient client = site.raw(site.serve(site.single())).speaking(2).welcomed();
+    RawClient client = site.raw(site.serve(site.single())).readingReports().welcomed();
     long slow = client.post(RawClient.query("slow"));
     assertThat(client.next().getRunning().getId()).isEqualTo(slow);
     assertThat(client.next().getRunning().getMillis()).isGreaterThanOrEqualTo(100);
@@ -165,18 +164,5 @@ class SlowQueryTest {
       reply = client.next().getReply();
     } while (reply.getId() != id);
     return reply;
-  }
-
-  @Test
-  void sendsNoReportToAnEarlierClient() throws Exception {
-    ClientServer server = site.serve(site.single());
-    RawClient client = site.raw(server);
-    assertThat(client.logIn("", "").getVersion()).isOne();
-    client.post(RawClient.query("slow"));
-    until(() -> runs.contains("slow"));
-
-    Wire.Reply behind = client.call(RawClient.query("get").setTimeoutMillis(200));
-
-    assertThat(behind.getFailure().getReason()).isEqualTo("DEADLINE");
   }
 }
