@@ -138,7 +138,7 @@ spec:
           image: "kv-server:0.1.0"
           startupProbe: # the port opens before a restore, and the liveness probe then ends one that hangs
             httpGet: {path: /live, port: status, scheme: HTTPS}
-            failureThreshold: 600 # 20 minutes, for an image of an earlier release, which opens the port last
+            failureThreshold: 600 # 20 minutes, for work before the member starts
             periodSeconds: 2
             timeoutSeconds: 5
           livenessProbe:

@@ -108,7 +108,7 @@ spec:
       {{- if $readinessAwaitsPort }}
       startupProbe: # once the port answers, the liveness probe ends a restore that hangs
         httpGet: {path: /live, port: status, scheme: HTTPS}
-        failureThreshold: 43200 # a day, for work before the member starts, or an earlier release, which opens the port last
+        failureThreshold: 43200 # a day, for work before the member starts
       {{- else if $mayAwaitPort }}
       startupProbe: # a web server opens its port after the status page
         tcpSocket:
@@ -117,7 +117,7 @@ spec:
       {{- else }}
       startupProbe: # the port opens before a restore, and the liveness probe then ends one that hangs
         httpGet: {path: /live, port: status, scheme: HTTPS}
-        failureThreshold: 600 # 20 minutes, for an image of an earlier release, which opens the port last
+        failureThreshold: 600 # 20 minutes, for work before the member starts
       {{- end }}
         periodSeconds: 2
         timeoutSeconds: 5
