@@ -12,9 +12,7 @@ public abstract sealed class PaxosException extends RuntimeException implements 
 
   private static final long serialVersionUID = 1L;
 
-  /**
-   * Null if the name of the reason is the code, as in instances that earlier releases serialized.
-   */
+  /** Null if the name of the reason is the code. */
   private final @Nullable String ownCode;
 
   /**

@@ -17,7 +17,7 @@ public final class RefusedException extends RuntimeException implements Coded {
 
   private final boolean isDenied;
 
-  /** Null for the default, as in instances that earlier releases serialized. */
+  /** Null for the default. */
   private final @Nullable String code;
 
   private final @Nullable Duration retryAfter;

@@ -72,7 +72,7 @@ final class RowRoutes {
       return;
     }
     exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
-    exchange.setHeader("Paxos-Formats", "plain, csv"); // Earlier releases have neither.
+    exchange.setHeader("Paxos-Formats", "plain, csv"); // The command of 6a99f207 needs it.
     CompletableFuture<HttpAnswer> answer;
     try {
       answer = read(exchange, routes, path);

@@ -106,7 +106,7 @@ final class Pacer {
     replicas.retainAll(reading.linked());
     replicas.removeIf(it -> member(configuration, it).isWitness());
     measure(replicas, reading);
-    Set<NodeId> keepingUp = keepingUp(replicas, reading, foremostBehindNanos(now));
+    Set<NodeId> keepingUp = keepingUp(replicas, foremostBehindNanos(now));
     measureCluster(keepingUp, now);
 
     List<Claim> claims = new ArrayList<>();
@@ -188,15 +188,13 @@ final class Pacer {
    * Returns the replicas that are at most the margin behind the foremost one. The comparison is
    * relative, because a queue that all have is the business of the callers' windows (rule C10).
    */
-  private Set<NodeId> keepingUp(Set<NodeId> replicas, DelayMeter.Reading reading, long least) {
+  private Set<NodeId> keepingUp(Set<NodeId> replicas, long least) {
     Set<NodeId> keepingUp = new TreeSet<>();
     for (NodeId node : replicas) {
       ApplyRate its = rates.get(node);
-      boolean keepsUp =
-          its == null // an earlier release says no more than whether it is fit
-              ? reading.members().containsKey(node) && !reading.isUnfit(node)
-              : its.progress().hasCaughtUp() && its.progress().behindNanos() - least <= marginNanos;
-      if (keepsUp) {
+      if (its != null
+          && its.progress().hasCaughtUp()
+          && its.progress().behindNanos() - least <= marginNanos) {
         keepingUp.add(node);
       }
     }

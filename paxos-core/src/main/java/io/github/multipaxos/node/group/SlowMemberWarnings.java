@@ -76,7 +76,7 @@ final class SlowMemberWarnings {
     Progress.Report report = reading.progress().get(member);
     LagTrend trend = trends.get(member);
     // A silent voter has a warning of its own, but a silent joiner has none.
-    if (lag != Lag.NONE && (reading.isUnfit(member) || (joins && lag != Lag.UNKNOWN))) {
+    if (lag != Lag.NONE && (reading.isUnfit(member) || joins)) {
       trend = trends.computeIfAbsent(member, any -> new LagTrend(unitNanos, now));
       trend.onLags(now, lag);
       if (report != null) {

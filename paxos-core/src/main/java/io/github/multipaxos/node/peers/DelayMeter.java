@@ -34,7 +34,7 @@ public final class DelayMeter {
    * @param members the members whose quorum delay is known, which may include this node
    * @param linked those of the members that this node hears directly, and this node
    * @param lags what this node, and each member that has sent an echo lately, says about its lag
-   * @param progress the same for their progress, which earlier releases do not report
+   * @param progress the same for their progress
    */
   public record Reading(
       Map<NodeId, Long> roundTrips,

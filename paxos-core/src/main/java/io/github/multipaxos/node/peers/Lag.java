@@ -6,8 +6,8 @@ package io.github.multipaxos.node.peers;
  */
 public enum Lag {
 
-  /** The member sends echoes, but its release gives no cause, or one that this release lacks. */
-  UNKNOWN("runs a release that does not say why it lags"),
+  /** The member sends echoes, with a cause that this release lacks. */
+  UNKNOWN("lags for a cause that this release does not know"),
 
   /** No echo has arrived lately: the member is down, hangs, or is reached only through a relay. */
   SILENT("says nothing; check that it runs, and is connected"),

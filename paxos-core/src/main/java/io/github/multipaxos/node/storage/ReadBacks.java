@@ -2,7 +2,6 @@ package io.github.multipaxos.node.storage;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Decrees;
-import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PrefixHash;
@@ -39,12 +38,6 @@ public final class ReadBacks {
   /** The approximate maximum size of a response. A heartbeat waits 0.4 s for it at 5 Mbit/s. */
   static final int RESPONSE_BYTES = 256 << 10;
 
-  /**
-   * The same for a peer that requests one response at a time, as older releases do. The size of the
-   * responses limits its rate.
-   */
-  private static final int SERIAL_RESPONSE_BYTES = 1 << 20;
-
   /** How many requests for decrees may wait for one peer (rule L15). */
   private static final int MAX_WAITING = 1024;
 
@@ -56,9 +49,6 @@ public final class ReadBacks {
   private final Consumer<Event> inbox;
   private final Supplier<PrefixHashes> hashes;
   private final Map<NodeId, Set<Long>> waitingFirstSlots = new ConcurrentHashMap<>();
-
-  /** For each peer whose latest response was cut for its size, the slots that did not fit. */
-  private final Map<NodeId, Fetch> rests = new ConcurrentHashMap<>();
 
   private final Set<NodeId> voteRequesters = ConcurrentHashMap.newKeySet();
 
@@ -197,23 +187,12 @@ public final class ReadBacks {
   }
 
   private Runnable readDecrees(ReadBack request) {
-    Fetch rest = rests.remove(request.to());
-    boolean isSerial =
-        rest != null
-            && request.firstSlot() == rest.firstSlot()
-            && request.throughSlot() >= rest.throughSlot();
-    int maxBytes = isSerial ? SERIAL_RESPONSE_BYTES : RESPONSE_BYTES;
     try {
       List<Decree> decrees =
           read(
               request.firstSlot(),
               Math.min(request.throughSlot(), readable.throughSlot()),
-              (first, through) -> log.read(first, through, maxBytes));
-      long next = request.firstSlot() + decrees.size();
-      if (next <= request.throughSlot()
-          && decrees.stream().mapToLong(Decree::bytes).sum() >= RESPONSE_BYTES / 2) {
-        rests.put(request.to(), new Fetch(next, request.throughSlot()));
-      }
+              (first, through) -> log.read(first, through, RESPONSE_BYTES));
       return () -> send(request, decrees, request.firstRetained());
     } catch (ShortageException e) { // the peer asks again
       LOG.warn("cannot read decrees now, sends none to={} cause={}", request.to(), e.getMessage());

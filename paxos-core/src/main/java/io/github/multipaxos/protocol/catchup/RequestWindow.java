@@ -54,7 +54,6 @@ final class RequestWindow<T> {
 
   private int allowedRequests = MAX_REQUESTS;
   private int answersSinceLoss;
-  private long answeredRequestTick = NONE;
   private long progressTick;
   private long latencyTicks;
 
@@ -98,7 +97,6 @@ final class RequestWindow<T> {
       line = new LineEstimate(timing);
       allowedRequests = MAX_REQUESTS;
       answersSinceLoss = 0;
-      answeredRequestTick = NONE;
       doubtfulEnd = 0;
       giveUp();
       held.clear();
@@ -134,15 +132,11 @@ final class RequestWindow<T> {
     if (open.isEmpty()) {
       return true;
     }
-    // A peer of an older release answers only the first of the fetches that reach it together.
-    // Only the answer to a later one shows that before the timeout.
-    boolean needsLater =
-        inOrder.getLast().tick() == answeredRequestTick && tick > answeredRequestTick;
     boolean fits =
         open.size() < allowedRequests && (open.size() < 2 || openBytes < line.windowBytes());
     return line.isKnown()
         && backoff == 1
-        && (fits || needsLater)
+        && fits
         && openBytes + heldBytes < MAX_BYTES
         && line.allowsRequest(tick);
   }
@@ -205,7 +199,6 @@ final class RequestWindow<T> {
       allowedRequests = Math.min(allowedRequests + 1, MAX_REQUESTS);
     }
     remove(request);
-    answeredRequestTick = request.tick();
     if (end < request.end()) {
       cursor = Math.min(cursor, end);
     }

@@ -89,12 +89,11 @@ class ReadBacksWindowTest {
   }
 
   @Test
-  void sendsMoreAtOnceOnlyToAPeerThatAsksForTheWholeRest() {
+  void cutsAResponseThatWouldDelayAHeartbeat() {
     fetch(1, LAST);
     fetch(257, LAST);
-    fetch(1281, 5000);
     read();
 
-    assertThat(sent).extracting(it -> it.decrees().size()).containsExactly(256, 1024, 256);
+    assertThat(sent).extracting(it -> it.decrees().size()).containsExactly(256, 256);
   }
 }

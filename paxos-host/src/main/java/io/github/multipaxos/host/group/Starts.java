@@ -328,7 +328,7 @@ public final class Starts {
     if (own.isOn("join") || (own.has("generation") && options.generationOf(group) > 0)) {
       return join(joining, Origin.ADDED);
     } else if (options.joins() && isNewHost) {
-      return join(joining, Origin.FIRST); // members of earlier releases would not tell it the id
+      return join(joining, Origin.FIRST);
     } else if (directory.isElsewhere(group)) {
       return ask(group);
     }

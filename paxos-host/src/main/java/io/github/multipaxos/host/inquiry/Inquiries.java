@@ -63,7 +63,7 @@ public final class Inquiries {
   private static final long ROUND_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long SIZE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** Without a fleet, a silent host may run an older release, which logs each inquiry. */
+  /** Without a fleet, a silent host may be a lone node, which logs each inquiry. */
   private static final long SILENCE_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final long LINKING_NANOS = Duration.ofMinutes(1).toNanos();

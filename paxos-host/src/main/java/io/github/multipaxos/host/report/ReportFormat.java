@@ -105,7 +105,7 @@ public final class ReportFormat {
           to.writeLong(it.getKey());
           to.writeInt(it.getValue().value());
         });
-    if (entry.isStuck() || entry.rival().isPresent()) { // earlier releases lack these fields
+    if (entry.isStuck() || entry.rival().isPresent()) { // a reader takes absent fields as unset
       out.writeBoolean(entry.isStuck());
       writeList(
           out,

@@ -118,11 +118,11 @@ public final class Grants {
   }
 
   /**
-   * A withdrawal would only make such a member restore or replay again. A member of an earlier
-   * release may be doing so without saying it. It can keep no replacement from voting (rule M8).
+   * A withdrawal would only make such a member restore or replay again. It can keep no replacement
+   * from voting (rule M8).
    */
   private static boolean mayBeApplying(Lag said) {
-    return said == Lag.RESTORING || said == Lag.REPLAYING || said == Lag.UNKNOWN;
+    return said == Lag.RESTORING || said == Lag.REPLAYING;
   }
 
   private static boolean hasCaughtUp(NodeStatus status, NodeId id) {

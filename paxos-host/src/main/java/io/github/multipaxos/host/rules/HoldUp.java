@@ -29,9 +29,7 @@ public record HoldUp(NodeId member, Lag cause) {
     if (!joining.isEmpty()) {
       return joining;
     }
-    // A voter of an earlier release says nothing even if it is up to date.
-    List<HoldUp> lagging =
-        among(voters, lags).stream().filter(it -> it.cause != Lag.UNKNOWN).toList();
+    List<HoldUp> lagging = among(voters, lags);
     int next = voters.size() + others.size() + 1;
     return 2 * (next - lagging.size()) > next ? List.of() : lagging;
   }

@@ -187,7 +187,7 @@ class GrantsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"RESTORING", "REPLAYING", "UNKNOWN"})
+  @EnumSource(names = {"RESTORING", "REPLAYING"})
   void keepsAReplicaThatMayBeApplying(Lag said) {
     unanswering.put(4, said);
     choose(1, 4, 5);

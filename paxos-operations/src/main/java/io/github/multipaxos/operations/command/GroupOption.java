@@ -27,7 +27,7 @@ final class GroupOption {
   /**
    * The groups at an endpoint.
    *
-   * @param isHost false for a lone node, also of an older release
+   * @param isHost false for a lone node
    */
   record Groups(boolean isHost, List<String> names) {
 

@@ -6,13 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.message.Message;
-import io.github.multipaxos.message.Relayed;
-import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.peers.Extension;
 import io.github.multipaxos.protocol.step.Event;
-import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
 import io.github.multipaxos.testkit.simulation.engine.Tally;
@@ -523,37 +518,6 @@ class PacingTest {
     members.endRestore(3);
     assertThat(pacersDuring(5)).containsExactly(3);
     members.await("node 3", PATIENCE, () -> members.isReady(3));
-  }
-
-  @Test
-  void aMemberOfAnEarlierReleaseNeverPaces() {
-    OpenLoad load = saturate(1);
-    cluster.wrapTransport(
-        3,
-        inner ->
-            new ForwardingTransport(inner) {
-              @Override
-              public void send(NodeId to, Message message) {
-                super.send(to, message instanceof Relayed it ? withFirstEcho(it) : message);
-              }
-            });
-
-    members.restart(3, SPEED);
-
-    assertSlowsNobodyAndIsReported(load, 3, "does not say why it lags");
-  }
-
-  /** Cuts an echo to the 50 bytes that its first format had. */
-  private static Relayed withFirstEcho(Relayed envelope) {
-    return Extension.in(envelope)
-        .map(
-            it -> {
-              byte[] first = new byte[50];
-              it.body().buffer().get(first);
-              return new Extension(envelope.from(), envelope.bootId(), it.kind(), Bytes.wrap(first))
-                  .envelope();
-            })
-        .orElse(envelope);
   }
 
   @Test

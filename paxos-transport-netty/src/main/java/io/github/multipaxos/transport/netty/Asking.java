@@ -136,9 +136,7 @@ final class Asking extends InquiryEnd {
 
   private void replied(Channel socket, Preface reply) throws MalformedFrameException {
     TlsSockets tls = port.tls();
-    if (reply.kind() == Preface.UNKNOWN_VERSION) {
-      giveUp("it runs an older release, which answers no inquiries");
-    } else if (reply.kind() == Preface.UNKNOWN_GROUP) {
+    if (reply.kind() == Preface.UNKNOWN_GROUP) {
       giveUp("it is starting");
     } else if (reply.equals(Preface.inquiry(Preface.ACCEPTED, tls == null))) {
       giveUp("only one of the two hosts uses TLS; start all with TLS, or none");

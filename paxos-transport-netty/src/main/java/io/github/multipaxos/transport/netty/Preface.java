@@ -26,10 +26,7 @@ record Preface(int version, int kind, int revision, String group) {
 
   static final int VERSION = 1;
 
-  /**
-   * The version of an inquiry. An older host declines another version with an answer and without a
-   * warning; it would take an unknown kind of its own version for garbage.
-   */
+  /** The version of an inquiry. */
   static final int INQUIRY_VERSION = 2;
 
   static final int CALL = 0;

@@ -306,23 +306,11 @@ class InquiryTest {
   }
 
   @Test
-  void getsSilenceFromALoneNodeAndFromAnOlderHost() throws Exception {
+  void getsSilenceFromALoneNode() throws Exception {
     SharedPort one = hosts.open(1);
     TestNode lone = hosts.lone(OPTIONS, hosts.replicas(2), 2);
     assertThat(silence(one, 2)).contains("like a node without groups");
     assertThat(lone.errors()).isEmpty();
-
-    try (ServerSocket older = listen(3)) {
-      CompletableFuture<byte[]> answer = one.ask(hosts.host(3), QUESTION);
-      try (Socket socket = older.accept()) {
-        Preface call =
-            Preface.read(Unpooled.wrappedBuffer(socket.getInputStream().readNBytes(CALL.length)));
-        assertThat(call.version()).as("the only version that it accepts").isNotEqualTo(1);
-        socket.getOutputStream().write(new Preface(1, 4, 77, call.group()).toArray());
-
-        assertThat(silence(answer)).contains("older release");
-      }
-    }
   }
 
   @Test
