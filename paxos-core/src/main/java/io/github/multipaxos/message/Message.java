@@ -184,8 +184,7 @@ public sealed interface Message {
    *     current ballot
    * @param promised the higher ballot that the sender has promised
    */
-  record Nack(Ballot rejected, Ballot promised) implements Message {
-  }
+  record Nack(Ballot rejected, Ballot promised) implements Message {}
 
   /**
    * Announces the leader's chosen prefix (commit index). For each slot in that prefix, the receiver

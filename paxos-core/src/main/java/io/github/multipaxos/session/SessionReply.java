@@ -31,8 +31,7 @@ public sealed interface SessionReply<R> {
    *     acknowledged one by at most this much
    */
   record Opened<R>(SessionId session, long ttlMillis, int maxInFlightCommands)
-      implements SessionReply<R> {
-  }
+      implements SessionReply<R> {}
 
   /** The time to live of the session was renewed. */
   record KeptAlive<R>() implements SessionReply<R> {}

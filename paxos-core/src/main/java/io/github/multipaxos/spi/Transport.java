@@ -92,8 +92,7 @@ public interface Transport extends AutoCloseable {
   /**
    * Returns how long after its start a node can expect that every running peer that can reach it
    * has called. A first member with an empty log listens for so long before it votes (rule N13).
-   * Zero if peers need no time. May be
-   * called before {@link #start}.
+   * Zero if peers need no time. May be called before {@link #start}.
    */
   default Duration redialTime() {
     return Duration.ZERO;

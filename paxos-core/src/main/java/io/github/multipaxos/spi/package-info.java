@@ -21,8 +21,10 @@
  * </ol>
  *
  * <p>A transport leaves the decision whether to accept a peer to the library's {@link
- * io.github.multipaxos.spi.Handshake}, and only carries its bytes. It should implement {@code redialTime}, without which some lost data directories go undetected. It should also call {@code gone} on its receiver when it knows that a peer's
- * process has ended. Otherwise a killed leader is replaced only when the others notice its silence.
+ * io.github.multipaxos.spi.Handshake}, and only carries its bytes. It should implement {@code
+ * redialTime}, without which some lost data directories go undetected. It should also call {@code
+ * gone} on its receiver when it knows that a peer's process has ended. Otherwise a killed leader is
+ * replaced only when the others notice its silence.
  *
  * <p>A {@code TableMachine} can use your log or transport too. For that, call {@code Replica.start}
  * with a function that sets them on the builder of the node. Tables on disk work only with {@code

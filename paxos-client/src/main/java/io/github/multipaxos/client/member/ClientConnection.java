@@ -245,8 +245,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
     Rate rate = new Rate(limits.perSecond(), System.nanoTime());
     served =
         new Served(
-            new Requests<>(
-                output, channel.eventLoop(), own.gate, limits, own.load, known, rate),
+            new Requests<>(output, channel.eventLoop(), own.gate, limits, own.load, known, rate),
             new Watches<>(output, channel.eventLoop(), own.gate, limits, own.load, known, rate));
     send(
         Wire.ToClient.newBuilder()

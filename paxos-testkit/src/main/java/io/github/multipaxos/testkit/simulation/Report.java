@@ -32,5 +32,4 @@ public record Report(
     long rejected,
     long unknown,
     long traceHash,
-    Coverage coverage) {
-}
+    Coverage coverage) {}

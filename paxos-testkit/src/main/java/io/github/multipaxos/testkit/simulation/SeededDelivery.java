@@ -197,8 +197,8 @@ final class SeededDelivery implements SimulatedNetwork, Delivery {
   }
 
   /**
-   * Returns whether the target's release gets a message. A node that is too old for the
-   * cluster is rejected by its peers, as in a handshake.
+   * Returns whether the target's release gets a message. A node that is too old for the cluster is
+   * rejected by its peers, as in a handshake.
    */
   private boolean isUnderstood(NodeEndpoint target, Packet packet) {
     NodeEndpoint sender = network.endpoint(packet.from());

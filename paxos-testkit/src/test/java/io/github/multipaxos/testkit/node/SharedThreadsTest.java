@@ -313,9 +313,7 @@ class SharedThreadsTest {
                     });
     emptied.start();
 
-    node
-        .join()
-        .mistaken(NodeId.of(4), 901, new TreeSet<>(), new VoterDirectories(new TreeMap<>()));
+    node.join().mistaken(NodeId.of(4), 901, new TreeSet<>(), new VoterDirectories(new TreeMap<>()));
 
     assertThat(other.awaitFailure()).contains("group g2", "must not found a second cluster");
     assertThat(fatal.join()).isEqualTo(other.awaitFailure());

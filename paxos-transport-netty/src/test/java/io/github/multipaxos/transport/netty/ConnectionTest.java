@@ -351,7 +351,8 @@ class ConnectionTest {
     EmbeddedChannel channel = new EmbeddedChannel(answering(recorder));
 
     channel.writeInbound(Unpooled.copiedBuffer(hello()));
-    channel.writeInbound(Unpooled.copiedBuffer(EncodedFrame.of(new Frame.Alive(LogPosition.NONE, 0)).toArray()));
+    channel.writeInbound(
+        Unpooled.copiedBuffer(EncodedFrame.of(new Frame.Alive(LogPosition.NONE, 0)).toArray()));
     assertThat(recorder.peer).isNull();
     assertThat(channel.<ByteBuf>readOutbound()).isNull();
     memory.holdUp(false);

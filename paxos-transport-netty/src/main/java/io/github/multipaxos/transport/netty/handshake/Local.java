@@ -40,12 +40,7 @@ public record Local(
       Optional<BiPredicate<X509Certificate, NodeId>> names,
       Predicate<NodeId> isActive) {
     return new Local(
-        self,
-        receiver.handshake(self, address, peers),
-        maxFrameBytes,
-        names,
-        isActive,
-        null);
+        self, receiver.handshake(self, address, peers), maxFrameBytes, names, isActive, null);
   }
 
   /** Returns these settings for a replica on a host, whose certificates name hosts. */

@@ -163,7 +163,8 @@ class FrameRoundTripTest {
     assertThat(roundTrip(hello)).isEqualTo(hello);
     assertThat(roundTrip(naming)).isEqualTo(naming);
     assertThat(roundTrip(telling)).isEqualTo(telling);
-    assertThat(roundTrip(new Frame.Alive(LogPosition.NONE, 0))).isEqualTo(new Frame.Alive(LogPosition.NONE, 0));
+    assertThat(roundTrip(new Frame.Alive(LogPosition.NONE, 0)))
+        .isEqualTo(new Frame.Alive(LogPosition.NONE, 0));
     Frame.Alive alive = new Frame.Alive(new LogPosition(new Ballot(7, NodeId.of(3)), 42), -5);
     assertThat(roundTrip(alive)).isEqualTo(alive);
   }
