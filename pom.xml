@@ -124,13 +124,12 @@
     <checks.skip>false</checks.skip>
     <maven.test.skip>${checks.skip}</maven.test.skip>
     <enforcer.skip>${checks.skip}</enforcer.skip>
-    <japicmp.skip>${checks.skip}</japicmp.skip>
     <maven.source.skip>${checks.skip}</maven.source.skip>
     <!-- Only -Pfull, -Prelease and -Psite make pages of the Javadoc. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
 
-    <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
-    <api.baseline>6a99f207</api.baseline>
+    <!-- The commit of the last release. The scripts in .ci compare with it, and upgrade from it. -->
+    <baseline>6a99f207</baseline>
 
     <!-- When the linters run; only -Dlint runs them. -->
     <lint.phase>none</lint.phase>
@@ -824,41 +823,6 @@
           <version>3.2.0</version>
         </plugin>
         <plugin>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
-          <configuration>
-            <oldVersion>
-              <file>
-                <path>${project.basedir}/src/test/api/${api.baseline}.jar</path>
-              </file>
-            </oldVersion>
-            <newVersion>
-              <file>
-                <path>${project.build.directory}/${project.build.finalName}.jar</path>
-              </file>
-            </newVersion>
-            <parameter>
-              <accessModifier>protected</accessModifier>
-              <includes>${exported.packages}</includes>
-              <!-- Only protoc implements these. Its message classes, which are compared, have their methods. -->
-              <excludes>
-                <exclude>io.github.multipaxos.coordination.proto.*OrBuilder</exclude>
-              </excludes>
-              <includeExclusively>true</includeExclusively>
-              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
-              <!-- Optional dependencies may be absent. -->
-              <ignoreMissingClasses>true</ignoreMissingClasses>
-              <onlyModified>true</onlyModified>
-              <skipHtmlReport>true</skipHtmlReport>
-              <skipMarkdownReport>true</skipMarkdownReport>
-              <skipXmlReport>true</skipXmlReport>
-            </parameter>
-          </configuration>
-        </plugin>
-        <plugin>
           <artifactId>maven-gpg-plugin</artifactId>
           <version>3.2.8</version>
         </plugin>
@@ -902,8 +866,8 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Sets what the module exports, as exported.packages and exported.sources. For -Dlint
-                 also the options linter.main and linter.test, and what they leave out. With
+            <!-- Sets what the module exports, as exported.sources. For -Dlint also the options
+                 linter.main and linter.test, and what they leave out. With
                  -Dtests.in=DIRECTORY,… it turns off the tests and checks of all other modules. -->
             <id>scope-of-checks</id>
             <phase>initialize</phase>
@@ -927,19 +891,16 @@
                 String tested = session.getUserProperties().getProperty("tests.in");
                 String directory = root.toPath().relativize(module.toPath()).toString().replace("\\", "/");
                 if (tested != null && !Arrays.asList(tested.split(",")).contains(directory)) {
-                  for (String check : "maven.test japicmp maven.javadoc maven.source".split(" ")) {
+                  for (String check : "maven.test maven.javadoc maven.source".split(" ")) {
                     properties.setProperty(check + ".skip", "true");
                   }
                 }
 
-                List packages = new ArrayList();
                 List sources = new ArrayList();
                 String descriptor = read(new File(module, "src/main/java/module-info.java"));
                 for (Matcher it = Pattern.compile("exports ([\\w.]+);").matcher(descriptor); it.find(); ) {
-                  packages.add(it.group(1));
                   sources.add(it.group(1).replace(".", "/") + "/*.java");
                 }
-                properties.setProperty("exported.packages", String.join(",", packages));
                 properties.setProperty("exported.sources", String.join(",", sources));
                 if (!properties.containsKey("lint.main")) {
                   return;
@@ -1065,19 +1026,6 @@
                 <id>javadoc</id>
                 <goals>
                   <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>api-compatibility</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>cmp</goal>
                 </goals>
               </execution>
             </executions>

@@ -39,7 +39,7 @@ is_due() {
   local since=${2:-} result=passed
   [[ -n $since ]] || read -r since result _ <<<"$(notes_of "$1")"
   if [[ -z $since ]]; then
-    since=$(sed -n 's|.*<api.baseline>\(.*\)</api.baseline>.*|\1|p' pom.xml) result=passed
+    since=$(sed -n 's|.*<baseline>\(.*\)</baseline>.*|\1|p' pom.xml) result=passed
   fi
   [[ $result != passed ]] || subject_changed "$1" "$since"
 }

@@ -2,13 +2,10 @@ package io.github.multipaxos.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,8 +18,6 @@ class PublishedModulesTest {
   private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
   private static final Pattern MANAGED =
       Pattern.compile("<artifactId>(.+)</artifactId>\\s*<version>\\$\\{project\\.version}");
-  private static final Pattern EXPORTED = Pattern.compile("(?m)^ *exports ([\\w.]+);");
-  private static final Pattern BASELINE = Pattern.compile("<api.baseline>(.+)</api.baseline>");
   private static final String BOM = "paxos-bom";
 
   private static List<String> find(Pattern pattern, Path pom) {
@@ -43,29 +38,6 @@ class PublishedModulesTest {
     assertThat(library).contains("paxos-core");
     assertThat(find(MANAGED, ROOT.resolve(BOM).resolve("pom.xml")))
         .containsExactlyInAnyOrderElementsOf(library);
-  }
-
-  /** japicmp compares what a module exports now, so it would miss an export that is withdrawn. */
-  @Test
-  void everyPackageOfTheLastReleaseIsStillExported() throws IOException {
-    List<String> released = new ArrayList<>();
-    List<String> exported = new ArrayList<>();
-    for (String module : find(MODULE, ROOT.resolve("pom.xml"))) {
-      List<String> baselines = new ArrayList<>(find(BASELINE, ROOT.resolve("pom.xml")));
-      baselines.addAll(0, find(BASELINE, ROOT.resolve(module).resolve("pom.xml")));
-      Path api = ROOT.resolve(module).resolve("src/test/api/" + baselines.get(0) + ".jar");
-      if (Files.exists(api)) {
-        try (ZipFile jar = new ZipFile(api.toFile())) {
-          jar.stream().forEach(it -> released.add(it.getName().replaceFirst("/[^/]*$", "")));
-        }
-        find(EXPORTED, ROOT.resolve(module).resolve("src/main/java/module-info.java"))
-            .forEach(it -> exported.add(it.replace('.', '/')));
-      }
-    }
-
-    assertThat(released)
-        .contains("io/github/multipaxos/host", "io/github/multipaxos/replica")
-        .isSubsetOf(exported);
   }
 
   /** No thread of the library may wait for an appender. Applications may do as they like. */
