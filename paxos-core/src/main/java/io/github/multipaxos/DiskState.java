@@ -89,9 +89,7 @@ import java.util.Set;
  *
  * <h2>Limits</h2>
  *
- * <p>There are no snapshots with files until the cluster is upgraded (level 5). Meanwhile, the log
- * keeps growing, and {@code snapshot()} and {@code backup()} of the node fail after ten seconds.
- * The list of a snapshot's files may have 16 MiB, which is enough for about 250,000 files.
+ * <p>The list of a snapshot's files may have 16 MiB, which is enough for about 250,000 files.
  */
 public interface DiskState {
 

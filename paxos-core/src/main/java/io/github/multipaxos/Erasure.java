@@ -34,19 +34,14 @@ import java.util.TreeSet;
  * the erasure gets {@code RESULT_LOST}. So does a repeated idempotency key whose command had
  * succeeded. Of a key, only hashes and any error code stay. A {@code SessionMachine} or an {@code
  * Endpoint} of your own keeps its results until the client sends another command or its session
- * ends. So does a member with an earlier library (below level 11).
+ * ends.
  *
  * <h2>During an upgrade</h2>
  *
  * <p>Old and new members cannot compare their states if a release changes {@code digestVersion()},
  * or removes a component from the state of a {@code RecordMachine}. With tables, a removal has that
- * effect only in the rows of an outbox, or until the cluster is upgraded (level 14). The members
- * are {@linkplain Remainder#BLOCKED blocked} until the deployment is complete. A large {@code
- * RecordMachine} also waits until a majority has a library that can erase.
- *
- * <p>Nothing can be erased until the cluster is upgraded (level 7). Until a later upgrade (level
- * 10), a member that restarts may forget an unfinished erasure, so erase again until the answer is
- * complete.
+ * effect only in the rows of an outbox. The members
+ * are {@linkplain Remainder#BLOCKED blocked} until the deployment is complete.
  */
 public final class Erasure {
 
@@ -103,9 +98,6 @@ public final class Erasure {
 
     /** The member is not connected. It erases its files when it returns. */
     public static final String DOWN = "DOWN";
-
-    /** The member runs a release that cannot erase. */
-    public static final String OLDER_RELEASE = "OLDER_RELEASE";
 
     /** The member has not finished in time, and goes on. */
     public static final String UNFINISHED = "UNFINISHED";

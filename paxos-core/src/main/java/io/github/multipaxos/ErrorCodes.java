@@ -69,12 +69,6 @@ public final class ErrorCodes {
   public static final String APPLY_FAILED = "APPLY_FAILED";
 
   /**
-   * The operation is impossible until the cluster is upgraded (the message gives the level). It is
-   * rejected with the reason {@code STORAGE}. Try again when all members are upgraded.
-   */
-  public static final String LEVEL_TOO_LOW = "LEVEL_TOO_LOW";
-
-  /**
    * The tables have reached the setting {@code tables.max-bytes} of the member that the message
    * names, or have nearly filled its heap or its disk. The command would add to them, or they have
    * gone on growing and it would not shrink them. It is rejected with the reason {@code TOO_LARGE}.

@@ -446,15 +446,9 @@ public record PaxosConfig(
      *
      * <p>A new cluster does not wait. Before it becomes ready, it moves to the highest level that
      * all its members support, and to its {@linkplain StateMachine#foundingCommandVersion founding
-     * command version}. There are three exceptions:
-     *
-     * <ul>
-     *   <li>With a delay of zero, the level rises only on request.
-     *   <li>If a custom transport does not exchange cluster ids, the level rises only after the
-     *       delay.
-     *   <li>If a member fails before the level has risen, the others start working at level 1. The
-     *       leader raises the level later, as after a rolling upgrade.
-     * </ul>
+     * command version}. If the delay is zero, or a member fails before that, it keeps the first
+     * command version. The data of an earlier release is raised to level 14 at once, whatever the
+     * delay is, because no lower level is served.
      */
     public Builder upgradeDelay(Duration upgradeDelay) {
       this.upgradeDelay = upgradeDelay;

@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A token is at least the {@linkplain Moment#timeMillis() replicated clock} in microseconds.
  * After a restore or a recovery, tokens continue at least 17 years above that clock, and still rise
  * with it. So they stay above those that the old cluster drew later, even if a clock was or is
- * wrong. These cases still need right clocks, and fewer than a million tokens a second: data from
- * before the cluster was upgraded (level 12), and every restore or recovery after the first. Tokens
- * fall if a backup from before that upgrade is restored after one from after it.
+ * wrong. Every restore or recovery after the first still needs right clocks, and fewer than a million
+ * tokens a second.
  *
  * <p>Until the year 2130 tokens stay below 2<sup>53</sup>, so that JSON carries them exactly. A
  * source can be a component of a record that {@code CborSnapshots} stores. Not thread-safe.
@@ -28,7 +27,7 @@ public final class Tokens {
   private static final long MAX_MILLIS = Long.MAX_VALUE / 2 / PER_MILLISECOND;
 
   /**
-   * Only a restore or a recovery of level 12 or later continues a log at this slot or above. It
+   * Only a restore or a recovery continues a log at this slot or above. It
    * chooses a slot that exceeds all tokens of the old cluster. Lower slots must not count, because
    * earlier releases of the library have applied them without this rule.
    */

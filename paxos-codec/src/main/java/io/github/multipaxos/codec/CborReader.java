@@ -106,7 +106,7 @@ final class CborReader {
   }
 
   String readText() {
-    if (path.hasAnyText() && follows(Wtf8.TAG)) {
+    if (path.isState() && follows(Wtf8.TAG)) {
       position += Wtf8.TAG.length;
       return Wtf8.decode(readBytes(), path);
     }

@@ -52,11 +52,6 @@ import java.util.TreeSet;
  */
 public final class CborSnapshots<T> {
 
-  /** Ends an error about a level that the cluster has not reached. */
-  static final String UPGRADE =
-      "; once all members run this release of the library, wait for upgradeDelay or run 'paxos"
-          + " members upgrade'";
-
   private final Class<?> type;
   private final StoredType stored;
   private final Set<String> names;
@@ -98,9 +93,7 @@ public final class CborSnapshots<T> {
    * written. Immutable values are shared, so keep large contents in a {@code String} or in {@link
    * io.github.multipaxos.model.Bytes} instead of a {@code byte[]}.
    *
-   * @throws IllegalArgumentException if the state contains a sorted collection with a comparator,
-   *     or null until the cluster of the calling node is upgraded (level 7). Until a later upgrade
-   *     (level 9), writing the snapshot throws it for a text with half of a surrogate pair
+   * @throws IllegalArgumentException if the state contains a sorted collection with a comparator
    */
   public Snapshot capture(T state) {
     return capture(state, ValuePath.Order.CANONICAL, /* isReadBack= */ false);
@@ -113,19 +106,12 @@ public final class CborSnapshots<T> {
    */
   Snapshot capture(T state, ValuePath.Order order, boolean isReadBack) {
     SnapshotContext context = SnapshotContext.current();
-    // A node that asks about uses or nulls needs the answer now, and for every element.
-    boolean isSharing = context == null || (context.hasNulls() && context.uses() == null);
+    // A node that asks about uses needs the answer now, and for every element.
+    boolean isSharing = context == null || context.uses() == null;
     ValuePath path = path("write a snapshot of").inOrder(order).sharing(isSharing);
     Object captured = stored.capture(state, path);
-    if (context != null && path.firstNull() != null && !context.hasNulls()) {
-      throw path.error(
-          path.firstNull()
-              + " has a null, which cannot be stored until the cluster is upgraded (level 7)"
-              + UPGRADE);
-    }
-    boolean hasAnyText = context == null || context.hasAnyText();
     return out -> {
-      ValuePath writing = statePath("write a snapshot of").withAnyText(hasAnyText);
+      ValuePath writing = statePath("write a snapshot of");
       CborWriter writer = new CborWriter(writing.inOrder(order).sharing(isSharing), out);
       try {
         stored.write(captured, writer);
@@ -134,7 +120,7 @@ public final class CborSnapshots<T> {
         throw e.getCause();
       }
       if (isReadBack) { // what it returns is only warned of
-        var unused = new StateSample(this, captured, isSharing).readBack(hasAnyText);
+        var unused = new StateSample(this, captured, isSharing).readBack();
       }
     };
   }

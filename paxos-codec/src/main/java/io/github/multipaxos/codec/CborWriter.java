@@ -174,13 +174,8 @@ final class CborWriter {
   }
 
   private void writeHalfPairs(String text) {
-    if (!path.hasAnyText()) {
-      throw path.error(
-          "the text contains half of a surrogate pair, which "
-              + (path.isState()
-                  ? "cannot be stored until the cluster is upgraded (level 9)"
-                      + CborSnapshots.UPGRADE
-                  : "UTF-8 cannot represent"));
+    if (!path.isState()) {
+      throw path.error("the text contains half of a surrogate pair, which UTF-8 cannot represent");
     }
     writeEncoded(Wtf8.TAG);
     writeBytes(Wtf8.encode(text));

@@ -54,17 +54,15 @@ public final class StateSample {
    * Decodes the encoded state as a restore would, and compares the result with the state. It needs
    * heap for another copy of the collections, but not of immutable values.
    *
-   * @param hasAnyText whether a text may have half of a surrogate pair; see {@link
-   *     io.github.multipaxos.model.Versions#hasAnyText}
    * @return what to warn of: a component that has another order afterwards, or a heap that is too
    *     small for this check
    * @throws IllegalArgumentException if the state cannot be stored or restored, or if the restored
    *     one has another content
    */
-  public Optional<String> readBack(boolean hasAnyText) {
+  public Optional<String> readBack() {
     try {
       requireHeap(BYTES_PER_PART * partsOf(captured));
-      return reordered(hasAnyText)
+      return reordered()
           .map(
               it ->
                   it
@@ -110,9 +108,9 @@ public final class StateSample {
     return chunks != null && chunks.add(chunk);
   }
 
-  private Optional<String> reordered(boolean hasAnyText) {
+  private Optional<String> reordered() {
     ValuePath path = type.statePath("save and read back").sharing(isSharing);
-    path.withAnyText(hasAnyText).inOrder(ValuePath.Order.PRESENT);
+    path.inOrder(ValuePath.Order.PRESENT);
     Object restored = type.stored().readBack(captured, path);
     String changed = path.firstChange();
     if (changed == null) {

@@ -58,13 +58,11 @@ final class ValuePath {
   private long elements;
   private @Nullable SoftReference<byte[]> reserve;
   private boolean isState;
-  private boolean hasAnyText;
   private @Nullable String firstChange;
   private boolean isSharing;
   private String part = "";
   private @Nullable SnapshotContext context;
   private @Nullable Set<String> uses;
-  private @Nullable String firstNull;
   private @Nullable SilentChanges changes;
   private boolean isRow;
   private Set<String> reordered = Set.of();
@@ -188,21 +186,11 @@ final class ValuePath {
   /** Marks the value as a state, which may have a null anywhere, and any text. */
   ValuePath forState() {
     isState = true;
-    return withNulls(true).withAnyText(true);
+    return withNulls(true);
   }
 
   boolean isState() {
     return isState;
-  }
-
-  /** Says whether a text may have half of a surrogate pair, and returns this path. */
-  ValuePath withAnyText(boolean isAllowed) {
-    hasAnyText = isAllowed;
-    return this;
-  }
-
-  boolean hasAnyText() {
-    return hasAnyText;
   }
 
   /**
@@ -315,14 +303,6 @@ final class ValuePath {
     if (uses != null) {
       uses.add(TypeGraph.useNull(part));
     }
-    if (firstNull == null) {
-      firstNull = field.isEmpty() ? type.getSimpleName() : field;
-    }
-  }
-
-  /** Returns the first field that had a null, if any. */
-  @Nullable String firstNull() {
-    return firstNull;
   }
 
   /** Changes the current field, and returns the previous one for the call that restores it. */

@@ -98,8 +98,6 @@ class KotlinTest {
             "alias-of-required Job task job");
     assertThat(CborCodec.of(First.class).names()).noneMatch(it -> it.startsWith("alias"));
     assertThat(codec("Command").checkAgainst(names).apply(command)).isEmpty();
-    assertThat(codec("Command").checkAgainst(TypeGraph.onlyAliases(names)).apply(command))
-        .contains("the component Job.job");
   }
 
   @Test

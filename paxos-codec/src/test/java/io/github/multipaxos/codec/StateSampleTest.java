@@ -68,12 +68,12 @@ class StateSampleTest {
   void namesTheComponentThatAConstructorWouldChange() {
     SortedList list = new SortedList(List.of("b"));
     Outer state = new Outer(Map.of("key", list), Optional.empty(), null);
-    assertThat(OUTERS.sample(state).readBack(true)).isEmpty();
+    assertThat(OUTERS.sample(state).readBack()).isEmpty();
 
     list.all().add("a");
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> OUTERS.sample(state).readBack(true))
+        .isThrownBy(() -> OUTERS.sample(state).readBack())
         .withMessageContaining("a restore would change SortedList.all");
     assertThatIllegalArgumentException().isThrownBy(() -> bytesOf(OUTERS, state));
   }
@@ -85,7 +85,7 @@ class StateSampleTest {
 
     names.all().add("a");
 
-    assertThat(OUTERS.sample(state).readBack(true))
+    assertThat(OUTERS.sample(state).readBack())
         .get()
         .asString()
         .startsWith("SortedNames.all has another order");
@@ -120,16 +120,13 @@ class StateSampleTest {
   record WithoutTexts() {}
 
   @Test
-  void halfAPairIsTaggedWtf8ThatOnlyAStateOfLevelNineHas() throws IOException {
+  void halfAPairIsTaggedWtf8ThatOnlyAStateHas() throws IOException {
     Texts half = new Texts(List.of("a\uD83D"));
     byte[] bytes = bytesOf(TEXTS, half);
 
     assertThat(HexFormat.of().formatHex(bytes)).endsWith("d90111" + "44" + "61eda0bd");
     assertThat(CborState.of(WithoutTexts.class).restore(new ByteArrayInputStream(bytes)))
         .isEqualTo(new WithoutTexts());
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> TEXTS.sample(half).readBack(false))
-        .withMessageContaining("until the cluster is upgraded (level 9)");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> CborCodec.of(Texts.class).decode(ByteBuffer.wrap(bytes)));
     bytes[bytes.length - 1] = 'x';

@@ -39,6 +39,9 @@ public record ClusterConfiguration(
     CommandId request,
     Versions versions) {
 
+  /** The level from which a cluster has an id. */
+  private static final int ID_LEVEL = 3;
+
   /** The largest number of members. */
   public static final int MAX_MEMBERS = 255;
 
@@ -125,7 +128,7 @@ public record ClusterConfiguration(
 
   /**
    * Returns the random number that tells this cluster from all others, also from those with the
-   * same name; 0 until the cluster is upgraded (level 3). It never changes.
+   * same name; 0 until the cluster first serves. It never changes.
    */
   public long clusterId() {
     return hasIdLevel() ? (request.boot() & ~LOWER_HALF) | request.sequence() >>> 32 : 0;
@@ -158,7 +161,7 @@ public record ClusterConfiguration(
   }
 
   private boolean hasIdLevel() {
-    return versions.level() >= Versions.ID_LEVEL;
+    return versions.level() >= ID_LEVEL;
   }
 
   /** Returns whether the given node is a member that votes. */
@@ -383,7 +386,7 @@ public record ClusterConfiguration(
     SortedMap<NodeId, ConfiguredMember> only = new TreeMap<>();
     only.put(node, new ConfiguredMember(Kind.VOTER, "", incarnation));
     Versions used =
-        new Versions(Math.max(versions.level(), Versions.ID_LEVEL), versions.commands());
+        new Versions(Math.max(versions.level(), ID_LEVEL), versions.commands());
     return new ClusterConfiguration(next, node.value(), only, majority(only), NO_REQUEST, used)
         .withClusterId(incarnation);
   }

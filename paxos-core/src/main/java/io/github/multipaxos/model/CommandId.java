@@ -6,8 +6,7 @@ package io.github.multipaxos.model;
  *
  * @param origin the node on which {@code propose} was called
  * @param boot the boot count of that node, which distinguishes its commands from those that it
- *     proposed before a restart; negated in the library's own commands once the cluster is upgraded
- *     (level 6)
+ *     proposed before a restart; negated in the library's own commands
  * @param sequence the proposal's sequence number, which restarts at 1 each time the node starts
  */
 public record CommandId(NodeId origin, long boot, long sequence) {

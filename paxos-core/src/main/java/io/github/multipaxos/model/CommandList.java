@@ -12,23 +12,20 @@ import org.jspecify.annotations.Nullable;
  * commands are proposed, and is then sent, stored and hashed as it is.
  *
  * <p>{@link #get} creates objects for each command; {@link #runs} and {@link #encoded} do not. A
- * custom log or transport writes {@link #encoded} if the list {@linkplain #staysFlat stays flat},
- * and otherwise what its earlier releases can read.
+ * custom log or transport writes {@link #encoded}, and reads it with {@link #decode}.
  */
 public final class CommandList extends AbstractList<Command> implements RandomAccess {
   private final FlatCommands flat;
   private final List<CommandRun> runs;
-  private final boolean staysFlat;
 
-  private CommandList(FlatCommands flat, boolean staysFlat) {
+  private CommandList(FlatCommands flat) {
     this.flat = flat;
     this.runs = flat.runs();
-    this.staysFlat = staysFlat;
   }
 
   /**
    * Returns the given list if it is a {@code CommandList}, and otherwise a copy of its ids and
-   * payloads that does not {@linkplain #staysFlat stay flat}.
+   * payloads.
    */
   public static CommandList copyOf(List<Command> commands) {
     if (commands instanceof CommandList list) {
@@ -44,12 +41,11 @@ public final class CommandList extends AbstractList<Command> implements RandomAc
     for (Command command : commands) {
       writer.addPayload(command.payload());
     }
-    return new CommandList(writer.finish(), false);
+    return new CommandList(writer.finish());
   }
 
   /**
-   * Returns a list of commands with consecutive sequence numbers, which does not {@linkplain
-   * #staysFlat stay flat}.
+   * Returns a list of commands with consecutive sequence numbers.
    *
    * @param first the id of the first command
    * @param payloads at least one payload; they are copied
@@ -65,17 +61,15 @@ public final class CommandList extends AbstractList<Command> implements RandomAc
     for (byte[] payload : payloads) {
       writer.addPayload(payload);
     }
-    return new CommandList(writer.finish(), false);
+    return new CommandList(writer.finish());
   }
 
   /**
    * Returns the commands of the runs, in order. A single run that is a whole list is not copied.
-   *
-   * @param staysFlat the result of {@link #staysFlat}
    */
-  public static CommandList join(List<CommandRun> runs, boolean staysFlat) {
+  public static CommandList join(List<CommandRun> runs) {
     if (runs.size() == 1 && runs.get(0).size() == runs.get(0).list().size()) {
-      return new CommandList(runs.get(0).list(), staysFlat);
+      return new CommandList(runs.get(0).list());
     }
     FlatCommands.Writer writer = new FlatCommands.Writer();
     long payloadBytes = 0;
@@ -87,37 +81,23 @@ public final class CommandList extends AbstractList<Command> implements RandomAc
     for (CommandRun run : runs) {
       writer.addPayloads(run.list(), run.start(), run.start() + run.size());
     }
-    return new CommandList(writer.finish(), staysFlat);
+    return new CommandList(writer.finish());
   }
 
   /**
    * Checks the bytes that {@link #encoded} has returned, and wraps them without a copy.
    *
-   * @param staysFlat what {@link #staysFlat} returned for the encoded list; false if that is
-   *     unknown
    * @throws IllegalArgumentException if the bytes are not the flat form of a list
    */
-  public static CommandList decode(Bytes encoded, boolean staysFlat) {
+  public static CommandList decode(Bytes encoded) {
     FlatCommands flat = new FlatCommands(encoded);
     flat.check();
-    return new CommandList(flat, staysFlat);
+    return new CommandList(flat);
   }
 
   /** Returns the flat form, without a copy. Equal lists have equal bytes. */
   public Bytes encoded() {
     return flat.encoded();
-  }
-
-  /**
-   * Returns whether a log or a transport may write this list in its flat form. That is so for the
-   * lists of a cluster that {@linkplain Versions#hasFlatBatches has been upgraded to it}. Other
-   * lists must be written command by command, because an earlier release may have to read them.
-   *
-   * <p>Writing command by command is always correct. This property is therefore no part of {@link
-   * #equals}, and need not survive a log or a transport.
-   */
-  public boolean staysFlat() {
-    return staysFlat;
   }
 
   /** Returns the commands as the fewest possible runs, in order. */

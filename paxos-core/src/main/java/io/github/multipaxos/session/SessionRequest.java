@@ -61,8 +61,7 @@ public final class SessionRequest<C> {
 
   /**
    * Returns a request whose sequence number may exceed the acknowledged one by {@link
-   * SessionLimits#maxWideCommands}. Propose it only once the cluster {@linkplain
-   * io.github.multipaxos.model.Versions#hasWideSessions can read it}. A retry may have either form.
+   * SessionLimits#maxWideCommands}. A retry may have either form.
    */
   public static <C> SessionRequest<C> wide(long key, SessionCommand.Exec<C> command) {
     return new SessionRequest<>(key, Objects.requireNonNull(command, "command"), true);

@@ -26,7 +26,6 @@ public interface Sampler {
    *
    * @param mayTakeTime false on the thread that sends heartbeats
    * @param isWanted whether the state may rest at this slot, so that no later request follows
-   * @param hasAnyText whether a snapshot may have half of a surrogate pair
    * @param isAwaited tells whether the replay of the log is checked against the sample of a slot
    * @param demandedSlot the present slot, if an erasure needs a sample of it (rule L19); otherwise
    *     0
@@ -34,7 +33,6 @@ public interface Sampler {
   record Request(
       boolean mayTakeTime,
       boolean isWanted,
-      boolean hasAnyText,
       LongPredicate isAwaited,
       long demandedSlot) {}
 

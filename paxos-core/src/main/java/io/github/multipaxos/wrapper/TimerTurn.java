@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record TimerTurn(int timers, int repeats, boolean holdsBack) {
 
-  /** The first level with turns. */
-  public static final int LEVEL = 14;
-
   /** Stands for a tick that says nothing. */
   public static final TimerTurn PLAIN = new TimerTurn(-1, 0, false);
 

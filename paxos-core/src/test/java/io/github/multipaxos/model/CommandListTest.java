@@ -108,7 +108,6 @@ class CommandListTest {
       CommandList list = CommandList.copyOf(model);
 
       assertHas(list, model);
-      assertThat(list.staysFlat()).isFalse();
       assertThat(CommandList.copyOf(list)).isSameAs(list);
     }
   }
@@ -121,10 +120,9 @@ class CommandListTest {
       ByteBuffer around = ByteBuffer.allocate(encoded.size() + 5).position(3);
       encoded.copyTo(around);
 
-      CommandList list = CommandList.decode(Bytes.wrap(around.array(), 3, encoded.size()), true);
+      CommandList list = CommandList.decode(Bytes.wrap(around.array(), 3, encoded.size()));
 
       assertHas(list, model);
-      assertThat(list.staysFlat()).isTrue();
     }
   }
 
@@ -143,7 +141,6 @@ class CommandListTest {
         payloads.forEach(random::nextBytes);
 
         assertHas(list, model);
-        assertThat(list.staysFlat()).isFalse();
       }
     }
   }
@@ -167,12 +164,10 @@ class CommandListTest {
       for (int lists = random.nextInt(3); lists > 0; lists--) {
         addPieces(draw(), pieces, model);
       }
-      boolean staysFlat = random.nextBoolean();
 
-      CommandList joined = CommandList.join(pieces, staysFlat);
+      CommandList joined = CommandList.join(pieces);
 
       assertHas(joined, model);
-      assertThat(joined.staysFlat()).isEqualTo(staysFlat);
     }
   }
 
@@ -198,10 +193,9 @@ class CommandListTest {
   void joinsAWholeListWithoutACopy() {
     CommandList list = CommandList.numbered(id(1, 1, 1), List.of(new byte[1], new byte[2]));
 
-    CommandList joined = CommandList.join(list.runs(), true);
+    CommandList joined = CommandList.join(list.runs());
 
     assertThat(joined.encoded()).isSameAs(list.encoded());
-    assertThat(joined.staysFlat()).isTrue();
   }
 
   @Test
@@ -245,7 +239,7 @@ class CommandListTest {
       List<Command> other = new ArrayList<>(model);
       other.replaceAll(
           it -> random.nextInt(8) == 0 ? new Command(it.id(), Bytes.wrap(drawPayload())) : it);
-      CommandList flat = CommandList.decode(CommandList.copyOf(other).encoded(), true);
+      CommandList flat = CommandList.decode(CommandList.copyOf(other).encoded());
 
       assertThat(CommandList.copyOf(model).equals(flat)).isEqualTo(model.equals(other));
       assertThat(flat.equals(model)).isEqualTo(model.equals(other));
@@ -279,7 +273,7 @@ class CommandListTest {
     ByteBuffer.wrap(bytes).putLong(8 + 24 + 12, 2);
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> CommandList.decode(Bytes.wrap(bytes), true))
+        .isThrownBy(() -> CommandList.decode(Bytes.wrap(bytes)))
         .withMessageContaining("not canonical");
   }
 
@@ -292,7 +286,7 @@ class CommandListTest {
       Bytes bytes = damage(CommandList.copyOf(draw()).encoded().toArray());
       CommandList list;
       try {
-        list = CommandList.decode(bytes, true);
+        list = CommandList.decode(bytes);
       } catch (IllegalArgumentException e) {
         continue;
       }

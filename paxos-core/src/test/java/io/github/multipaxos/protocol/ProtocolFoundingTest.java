@@ -2,6 +2,7 @@ package io.github.multipaxos.protocol;
 
 import static io.github.multipaxos.protocol.Samples.ELECTION_TICKS;
 import static io.github.multipaxos.protocol.Samples.command;
+import static io.github.multipaxos.protocol.step.LevelRules.SERVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Forward;
@@ -20,11 +21,12 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Rule M12: a new cluster is upgraded before it serves, or after one wait not at all. */
+/** Rule M12: a new cluster is upgraded before it serves, and so is one with old data. */
 class ProtocolFoundingTest {
   private static final int DELAY_TICKS = 20 * ELECTION_TICKS;
-  private static final Versions NEW = new Versions(6, 3);
-  private static final Versions FOUNDED = new Versions(6, 2);
+  private static final Versions NEW = new Versions(SERVED + 2, 3);
+  private static final Versions FOUNDED = new Versions(SERVED + 2, 2);
+  private static final Versions LOWEST = new Versions(SERVED, 1);
   private static final UpgradeTerms TERMS = new UpgradeTerms(NEW, DELAY_TICKS, true, 2, 0);
 
   private final QuietCluster cluster = new QuietCluster(3);
@@ -55,12 +57,12 @@ class ProtocolFoundingTest {
   @Test
   void upgradesToTheGreetingsDirectlyAfterTheBarrier() {
     start(TERMS);
-    greet(3, 1, new Versions(5, 3));
+    greet(3, 1, new Versions(SERVED + 1, 3));
     cluster.stop(3); // it sends no report, like a founder that still listens (rule N13)
 
     cluster.elect(1);
 
-    assertThat(used(2)).isEqualTo(new Versions(5, 2));
+    assertThat(used(2)).isEqualTo(new Versions(SERVED + 1, 2));
     assertThat(core(2).configuration().clusterId()).isNotZero();
     assertThat(cluster.node(2).onDisk(2)).isInstanceOf(Decree.StopSign.class);
   }
@@ -68,11 +70,11 @@ class ProtocolFoundingTest {
   @Test
   void takesNoCommandVersionThatAFounderLacks() {
     start(TERMS);
-    greet(3, 1, new Versions(6, 1));
+    greet(3, 1, new Versions(SERVED + 2, 1));
 
     cluster.elect(1);
 
-    assertThat(used(1)).isEqualTo(new Versions(6, 1));
+    assertThat(used(1)).isEqualTo(new Versions(SERVED + 2, 1));
   }
 
   @Test
@@ -121,7 +123,7 @@ class ProtocolFoundingTest {
   }
 
   @Test
-  void servesAtTheFirstLevelAfterOneWaitForAFounderWhoseConnectionIsLost() {
+  void servesAtTheLowestLevelAfterOneWaitForAFounderWhoseConnectionIsLost() {
     start(TERMS);
     greet(3, 1, NEW);
     cluster.node(1).step(new Event.PeerDisconnected(NodeId.of(3)));
@@ -132,15 +134,13 @@ class ProtocolFoundingTest {
     assertThat(core(1).isFounding()).isTrue();
     cluster.ticks(1);
     assertThat(core(1).isFounding()).isFalse();
-    assertThat(core(2).isFounding()).isTrue();
+    assertThat(core(2).isFounding()).isFalse();
     assertThat(cluster.node(1).noticed(AwaitsUpgrade.class))
         .containsExactly(new AwaitsUpgrade(new TreeSet<>(List.of(NodeId.of(3)))));
-    cluster.ticks(ELECTION_TICKS + 1);
-    assertThat(core(2).isFounding()).isFalse();
 
     cluster.heal();
     cluster.ticks(DELAY_TICKS - 1);
-    assertThat(used(1)).isEqualTo(Versions.FIRST);
+    assertThat(used(1)).isEqualTo(LOWEST);
     cluster.ticks(2 * ELECTION_TICKS);
     assertThat(used(3)).isEqualTo(NEW);
   }
@@ -189,30 +189,30 @@ class ProtocolFoundingTest {
   }
 
   @Test
-  void doesNotWaitIfAFounderIsTooOldForAnId() {
+  void waitsForNoFounderIfAnotherSupportsOnlyTheLowestLevel() {
     start(TERMS);
-    cluster.restart(3, UpgradeTerms.NONE);
-    greet(3, 1, Versions.FIRST);
-    greet(3, 2, Versions.FIRST);
+    cluster.stop(3);
+    greet(2, 1, LOWEST);
 
     cluster.elect(1);
 
-    assertThat(core(1).isFounding()).isFalse();
-    assertThat(core(2).isFounding()).isFalse();
-    assertThat(used(1)).isEqualTo(Versions.FIRST);
+    assertThat(used(2)).isEqualTo(LOWEST);
   }
 
   @Test
-  void stopsWaitingWhenAnOlderLeaderChoosesACommand() {
+  void votesButDoesNotServeUnderALeaderThatServesAtTheFirstLevel() {
     start(TERMS);
-    cluster.restart(1, new UpgradeTerms(NEW, DELAY_TICKS));
+    cluster.restart(1, new UpgradeTerms(NEW, 0));
     cluster.elect(1);
-    assertThat(core(2).isFounding()).isTrue();
 
     cluster.node(1).propose(command(1, 1));
     cluster.stabilize();
+    assertThat(hasCommand(1)).isTrue();
+    assertThat(core(2).isHeldBack()).isFalse();
+    cluster.ticks(3 * ELECTION_TICKS + 1);
 
-    assertThat(core(2).isFounding()).isFalse();
+    assertThat(core(2).servingLeader()).isEqualTo(Ballot.NONE);
+    assertThat(core(2).isHeldBack()).isTrue();
   }
 
   @Test
@@ -267,13 +267,17 @@ class ProtocolFoundingTest {
   }
 
   @Test
-  void holdsNothingInAClusterThatHasACommand() {
+  void raisesAClusterThatHasACommandToTheLowestLevelWithAQuorum() {
     cluster.elect(1);
     cluster.node(1).propose(command(1, 1));
     cluster.stabilize();
-
     start(TERMS);
+    cluster.stop(3);
+    assertThat(core(1).isFounding()).isTrue();
 
-    assertThat(core(1).isFounding()).isFalse();
+    cluster.elect(2);
+
+    assertThat(used(1)).isEqualTo(LOWEST);
+    assertThat(core(1).configuration().members()).hasSize(3);
   }
 }

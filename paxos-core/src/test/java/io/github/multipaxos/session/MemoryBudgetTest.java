@@ -77,7 +77,7 @@ class MemoryBudgetTest {
       long before = usedBytes();
       for (int i = 0; i < DECREES; i++) {
         Bytes received = CommandList.copyOf(batch).encoded();
-        kept.add(new Decree.CommandBatch(0, 0, CommandList.decode(received, true)));
+        kept.add(new Decree.CommandBatch(0, 0, CommandList.decode(received)));
       }
       bytesEach[round] = (usedBytes() - before) / DECREES;
     }

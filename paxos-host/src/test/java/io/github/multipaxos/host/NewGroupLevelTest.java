@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Levels;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -32,10 +33,11 @@ class NewGroupLevelTest {
     return hosts.node(1, group).status().members().versions().level();
   }
 
-  /** A cluster that was founded without upgrades stands for one of an earlier release. */
-  private void restartAtFirstLevel(String groups) throws IOException {
-    hosts.found("main", "upgrade-delay=0s").plus(1, "main", 7);
+  /** Restarts the hosts with a release that has one more level. */
+  private void restartWithNextRelease(String groups) throws IOException {
+    hosts.found("main").plus(1, "main", 7);
     hosts.driver.advance(ofSeconds(1));
+    hosts.driver.serveAt(Levels.upTo(Versions.NEWEST_LEVEL + 1));
     for (int id = 1; id <= 3; id++) {
       hosts.start(id, groups, "upgrade-delay=1m");
     }
@@ -50,20 +52,20 @@ class NewGroupLevelTest {
 
   @Test
   void beginsAtTheLevelOfTheOthersAndIsUpgradedLikeThem() throws IOException {
-    restartAtFirstLevel("main");
+    restartWithNextRelease("main");
     addLate();
-    assertThat(levelOf("late")).isEqualTo(levelOf("main")).isEqualTo(1);
+    assertThat(levelOf("late")).isEqualTo(levelOf("main")).isEqualTo(Versions.NEWEST_LEVEL);
 
     hosts.driver.advance(ofMinutes(1).plusSeconds(10));
-    assertThat(levelOf("late")).isEqualTo(levelOf("main")).isEqualTo(Versions.NEWEST_LEVEL);
+    assertThat(levelOf("late")).isEqualTo(levelOf("main")).isEqualTo(Versions.NEWEST_LEVEL + 1);
   }
 
   @Test
   void takesNoLevelWhileThatOfAStoredGroupIsUnknown() throws IOException {
-    restartAtFirstLevel("");
+    restartWithNextRelease("");
     addLate();
 
-    assertThat(levelOf("late")).isEqualTo(1);
+    assertThat(levelOf("late")).isEqualTo(Versions.NEWEST_LEVEL);
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.github.multipaxos.log;
 
 import static io.github.multipaxos.log.fixture.TestRecords.ballot;
-import static io.github.multipaxos.log.fixture.TestRecords.flat;
+import static io.github.multipaxos.log.fixture.TestRecords.decree;
 import static io.github.multipaxos.log.fixture.TestRecords.promised;
 import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests a log that has batches in both forms. */
+/** Tests the format that a frame states. */
 class FlatBatchTest {
 
   private final SimulatedDirectory directory = new SimulatedDirectory();
@@ -30,14 +30,13 @@ class FlatBatchTest {
   @BeforeEach
   void writeFourFrames() throws IOException {
     written.open();
-    written.persist(voted(1, 1, "one"));
-    written.persist(new LogRecord.Voted(2, new Vote(ballot(1), flat("two"))), promised(2));
-    written.persist(voted(3, 2, "three"));
-    written.persist(promised(3), new LogRecord.Learnt(4, flat("four")));
+    written.persist(promised(1));
+    written.persist(new LogRecord.Voted(2, new Vote(ballot(1), decree("two"))), promised(2));
+    written.persist(promised(3));
+    written.persist(promised(4), new LogRecord.Learnt(4, decree("four")));
     written.close();
   }
 
-  /** An earlier release reads format 2, and refuses format 3 without taking it for damage. */
   @Test
   void onlyAFrameWithAFlatBatchStatesFormat3() {
     ByteBuffer segment = ByteBuffer.wrap(directory.bytes("segment-000000000001.log"));
@@ -47,25 +46,5 @@ class FlatBatchTest {
             .map(block -> segment.getShort(512 * block + ForgedFrame.RECORD_VERSION_AT));
 
     assertThat(formats).containsExactly(2, 2, 2, 3, 2, 3, 2, 2); // with a fence at each end
-  }
-
-  @Test
-  void eachBatchIsReadInTheFormInWhichItWasWritten() throws IOException {
-    CheckedLog node = new CheckedLog(directory);
-    node.open();
-    List<Decree> decrees = node.read(1, 4);
-    node.close();
-
-    assertThat(node.replayed()).isEqualTo(written.acknowledged());
-    assertThat(decrees).containsExactly(flat("one"), flat("two"), flat("three"), flat("four"));
-    assertThat(decrees).map(TestRecords::staysFlat).containsExactly(false, true, false, true);
-  }
-
-  @Test
-  void anInspectionReadsBothForms() throws IOException {
-    RecordingVisitor seen = RecordingVisitor.in(directory);
-
-    assertThat(seen.findings()).isEmpty();
-    assertThat(seen.records()).isEqualTo(written.acknowledged());
   }
 }

@@ -75,8 +75,6 @@ final class MigrationReport {
     String note;
     if (its.version() > used.commands()) {
       note = "begins when the cluster uses command version " + its.version() + WHEN;
-    } else if (!used.hasReleaseChecks()) {
-      note = "waits until the cluster is upgraded (level 12)" + WHEN;
     } else if (earlier != null) {
       note = "begins after that of " + earlier.table() + " to version " + earlier.version();
     } else if (details.warnings().stream()

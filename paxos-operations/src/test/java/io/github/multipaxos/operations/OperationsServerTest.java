@@ -131,7 +131,7 @@ class OperationsServerTest {
 
   @Test
   void saysForWhichMemberAnUpgradeWaits() throws Exception {
-    try (Total.Cluster old = Total.clusterAtFirstLevel(3);
+    try (Total.Cluster old = Total.unfinalizedCluster(3);
         OperationsServer server =
             OperationsServer.start(old.node(old.leader()), OperationsOptions.onPort(0))) {
       String waitsForNobody = "\"upgradeWaitsFor\":[]";
@@ -143,8 +143,8 @@ class OperationsServerTest {
       await().atMost(MAX_WAIT).until(() -> !get(server, "status").body().contains(waitsForNobody));
       assertThat(get(server, "status").body())
           .contains("\"upgradeWaitsFor\":[" + killed + "]")
-          .contains("\"versions\":{\"level\":1,\"commands\":1}")
-          .contains("\"supports\":{\"level\":" + Versions.NEWEST_LEVEL + ",\"commands\":1}");
+          .contains("\"versions\":{\"level\":" + Versions.NEWEST_LEVEL + ",\"commands\":1}")
+          .contains("\"supports\":{\"level\":" + Versions.NEWEST_LEVEL + ",\"commands\":2}");
       assertThat(get(server, "status.txt").body())
           .contains(
               "the upgrade of the cluster waits for ["

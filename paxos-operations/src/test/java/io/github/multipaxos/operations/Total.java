@@ -19,22 +19,33 @@ import java.util.function.Consumer;
 /** A replicated sum. */
 public final class Total implements StateMachine<Long, Long> {
 
+  private final int commandVersion;
   private long sum;
+
+  public Total() {
+    this(1);
+  }
+
+  private Total(int commandVersion) {
+    this.commandVersion = commandVersion;
+  }
 
   /** The cluster "memory", whose nodes add up numbers. */
   public static final class Cluster extends ClusterFixture<PaxosNode<Long, Long>> {
     private final PaxosConfig config;
+    private final int commandVersion;
 
-    private Cluster(int nodes, PaxosConfig config) {
+    private Cluster(int nodes, PaxosConfig config, int commandVersion) {
       super("memory", new HeldClock());
       this.config = config;
+      this.commandVersion = commandVersion;
       found(nodes);
     }
 
     @Override
     protected PaxosNode<Long, Long> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
         throws IOException {
-      var builder = PaxosNode.builder(new Total(), Codec.longs());
+      var builder = PaxosNode.builder(new Total(commandVersion), Codec.longs());
       place.accept(builder);
       return builder.cluster("memory").config(config).start();
     }
@@ -52,13 +63,18 @@ public final class Total implements StateMachine<Long, Long> {
 
   /** Starts a cluster. */
   public static Cluster cluster(int nodes) {
-    return new Cluster(nodes, ClusterFixture.CONFIG);
+    return new Cluster(nodes, ClusterFixture.CONFIG, 1);
   }
 
-  /** Starts a cluster that stays at level 1 until it is asked to upgrade. */
-  public static Cluster clusterAtFirstLevel(int nodes) {
+  /** Starts a cluster that keeps command version 1 until it is asked to upgrade to 2. */
+  public static Cluster unfinalizedCluster(int nodes) {
     return new Cluster(
-        nodes, ClusterFixture.CONFIG.with(Settings.of(Map.of("upgrade-delay", "0"))));
+        nodes, ClusterFixture.CONFIG.with(Settings.of(Map.of("upgrade-delay", "0"))), 2);
+  }
+
+  @Override
+  public int newestCommandVersion() {
+    return commandVersion;
   }
 
   @Override

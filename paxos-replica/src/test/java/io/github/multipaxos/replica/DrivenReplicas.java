@@ -33,7 +33,6 @@ final class DrivenReplicas implements AutoCloseable {
 
   final Driver driver = new Driver();
   private final int size;
-  private final int level;
   private final Map<String, String> settings;
   private final Map<Integer, MemoryDisk> disks = new HashMap<>();
   private final Map<Integer, MemoryLog> logs = new HashMap<>();
@@ -57,7 +56,7 @@ final class DrivenReplicas implements AutoCloseable {
 
   private DrivenReplicas(
       int size, Supplier<RecordMachine<?, ?, ?>> release, Map<String, String> settings, int level) {
-    this.level = level;
+    driver.serveAt(Levels.upTo(level));
     this.size = size;
     this.settings = settings;
     for (int id = 1; id <= size; id++) {
@@ -110,7 +109,6 @@ final class DrivenReplicas implements AutoCloseable {
     node.log(logs.get(id)).transport(driver.newTransport());
     processes.put(id, driver.place(id > size ? node.joins() : node));
     processes.get(id).stopOn(SafetyViolation.class);
-    processes.get(id).serveAt(Levels.upTo(level));
   }
 
   MemoryDisk disk(int id) {

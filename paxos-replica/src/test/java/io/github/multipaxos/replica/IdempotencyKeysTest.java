@@ -72,7 +72,7 @@ class IdempotencyKeysTest {
   private void useLevel(int level) {
     Transactions.of((TableMachine<?, ?, ?>) served.machine())
         .calls()
-        .attach(new LoneCalls(true, true, new Versions(level, 1).hasKeyRows()), false);
+        .attach(new LoneCalls(true, true, level >= 13), false);
   }
 
   private Object logged(String key, Object command) {

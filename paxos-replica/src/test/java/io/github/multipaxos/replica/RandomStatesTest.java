@@ -223,7 +223,7 @@ class RandomStatesTest {
       StateWarnings warnings = new StateWarnings(line -> {});
       try {
         warnings.checkLive(TYPE, live);
-        warnings.onReadBack(TYPE.sample(live).readBack(true));
+        warnings.onReadBack(TYPE.sample(live).readBack());
       } catch (IllegalArgumentException e) {
         warnings.onUnrestorable(e);
       }

@@ -6,6 +6,7 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.RemovedComponents;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
@@ -314,10 +315,11 @@ class TableLossTest {
 
   @Test
   void aSnapshotFromBelowLevel12OnlyWarnsOfThem() {
-    try (var cluster = new DrivenReplicas(1, First::new, Map.of("upgrade-delay", "0"))) {
+    try (var cluster = DrivenReplicas.atLevel(11, 1, First::new)) {
       cluster.propose(1, "ann@family");
       cluster.node(1).snapshot().join();
-      cluster.node(1).changeMembers(MembershipEdit::upgrade).join();
+      cluster.driver.serveAt(Levels.OWN);
+      cluster.start(1, First::new);
       cluster.propose(1, "forget");
       cluster.rest();
 

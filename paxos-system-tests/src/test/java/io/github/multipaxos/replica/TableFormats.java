@@ -165,7 +165,7 @@ public final class TableFormats {
     var till = newTill();
     Transactions.of((TableMachine<?, ?, ?>) till.machine())
         .calls()
-        .attach(new LoneCalls(true, true, new Versions(level, 1).hasKeyRows()), false);
+        .attach(new LoneCalls(true, true, level >= 13), false);
     pay(till, "erased result", 5);
     pay(till, "erased refusal", 0);
     till.part(Calls.Maker.class).orElseThrow().onErasure();

@@ -39,10 +39,6 @@ public class CodecBenchmark {
   @Param({"1", "64"})
   private int commands;
 
-  /** Whether the commands are one field, as from level 4 on, or one field each. */
-  @Param({"true", "false"})
-  private boolean flat;
-
   private final FrameReader reader = new FrameReader(MAX_BODY_BYTES);
   private final FrameDecoder decoder = new FrameDecoder(MAX_BODY_BYTES);
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
@@ -58,7 +54,7 @@ public class CodecBenchmark {
       Bytes payload = Bytes.wrap(new byte[PAYLOAD_BYTES]);
       batch.add(new Command(new CommandId(node, 1, 1_000_000L + i), payload));
     }
-    CommandList list = CommandList.join(CommandList.copyOf(batch).runs(), flat);
+    CommandList list = CommandList.copyOf(batch);
     Decree decree = new Decree.CommandBatch(1_700_000_000_000L, 0, list);
     frame =
         new Frame.MessageFrame(new Message.Accept(new Ballot(7, node), 123_456, decree, 123_455));

@@ -43,10 +43,6 @@ public class LogBenchmark {
   @Param({"1", "64"})
   private int commands;
 
-  /** Whether a batch is written in its flat form, as from level 4 on, or command by command. */
-  @Param({"true", "false"})
-  private boolean flat;
-
   private final Ballot ballot = new Ballot(7, NodeId.of(1));
   private Decree decree = Decree.Noop.INSTANCE;
   private @Nullable TemporaryLog directory;
@@ -60,7 +56,7 @@ public class LogBenchmark {
       Bytes payload = Bytes.wrap(new byte[PAYLOAD_BYTES]);
       batch.add(new Command(new CommandId(NodeId.of(1), 1, i), payload));
     }
-    CommandList list = CommandList.join(CommandList.copyOf(batch).runs(), flat);
+    CommandList list = CommandList.copyOf(batch);
     decree = new Decree.CommandBatch(1_700_000_000_000L, 0, list);
     directory = new TemporaryLog();
     slot = 0;

@@ -170,11 +170,6 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
       return isUrgent(request)
           ? passing(upkeep, it -> it.propose(request, timeout))
           : trials.propose(request, timeout);
-    } else if (request.isWide() && !offer.hasLevel(node)) { // the client comes from another member
-      return CompletableFuture.failedFuture(
-          Load.overload(
-              "this member cannot take so many commands of one client until it learns that the"
-                  + " cluster is upgraded (level 8); retry after a pause"));
     }
     request.encoded().ifPresent(offer::onEncoded);
     CompletableFuture<SessionResponse<R>> result =
@@ -187,7 +182,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
 
   /** Returns how many commands a session may have in flight, if all together may have so many. */
   int window(int maxCommands) {
-    return offer.window(node, maxCommands);
+    return offer.window(maxCommands);
   }
 
   int takeResultBytes() {

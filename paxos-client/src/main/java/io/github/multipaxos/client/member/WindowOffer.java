@@ -32,17 +32,12 @@ final class WindowOffer {
   /** A lower limit is taken as the wish for few commands in flight. */
   private static final int MIN_GRANTED = 16;
 
-  /** The status of a node takes longer than a command. */
-  private static final int OFFERS_PER_STATUS = 64;
-
   private final SessionLimits limits;
   private final int resultBytes;
   private final MeanSize commands = new MeanSize();
   private final MeanSize results = new MeanSize();
   private final Map<SessionId, InNode> inNode = new ConcurrentHashMap<>();
   private final AtomicInteger wideSessions = new AtomicInteger();
-  private final AtomicInteger earlyOffers = new AtomicInteger();
-  private volatile boolean hasLevel;
 
   /** Spares a run of commands the lookup. */
   private volatile @Nullable InNode latest;
@@ -80,25 +75,11 @@ final class WindowOffer {
     return bytes;
   }
 
-  /** Returns whether the node knows that all members can read wide requests. */
-  boolean hasLevel(PaxosNode<?, ?> node) {
-    if (!hasLevel && node.status().members().versions().hasWideSessions()) {
-      hasLevel = true;
-    }
-    return hasLevel;
-  }
-
   /** Returns how many commands a session may have in flight; 0 if none may be wide. */
-  int window(PaxosNode<?, ?> node, int maxCommands) {
-    if (limits.maxInFlightCommands() < MIN_GRANTED
-        || !(hasLevel
-            || (earlyOffers.getAndIncrement() % OFFERS_PER_STATUS == 0 && hasLevel(node)))) {
+  int window(int maxCommands) {
+    if (limits.maxInFlightCommands() < MIN_GRANTED) {
       return 0;
     }
-    return share(maxCommands);
-  }
-
-  int share(int maxCommands) {
     int fitting = Math.min(commands.fitting(MeanSize.WINDOW_BYTES), results.fitting(resultBytes));
     int share = Math.min(fitting, maxCommands) / Math.max(1, wideSessions.get());
     return Math.min(share, limits.maxWideCommands());

@@ -145,22 +145,6 @@ class WindowOfferTest {
   }
 
   @Test
-  void offersNothingUntilTheClusterIsUpgraded() throws IOException {
-    start(SessionLimits.defaults(), PaxosConfig.builder().upgradeDelay(Duration.ZERO).build());
-    var wide = SessionRequest.wide(1, new SessionCommand.Exec<>(new SessionId(1, 0), 99, 0, "c"));
-
-    assertThat(burst(1, 500, i -> "c")).allMatch(it -> it.join().equals("c"));
-    assertThat(mostInASlot).isLessThanOrEqualTo(GRANTED);
-    assertThat(member.propose(wide, ofSeconds(1)).handle((reply, failure) -> failure).join())
-        .isInstanceOf(RejectedException.class);
-
-    driver.await(member.node().changeMembers(to -> to.upgrade()));
-    burst(1, 3000, i -> "c");
-
-    assertThat(mostInASlot).isGreaterThan(GRANTED);
-  }
-
-  @Test
   void offersNothingIfTheSessionsHaveALowLimit() throws IOException {
     start(SessionLimits.defaults().withMaxInFlightCommands(2), PaxosConfig.defaults());
 
@@ -240,10 +224,10 @@ class WindowOfferTest {
         ends.add(offer.onProposed(new SessionId(1, session)));
       }
     }
-    assertThat(offer.share(1000)).isEqualTo(250);
+    assertThat(offer.window(1000)).isEqualTo(250);
 
     ends.subList(0, 200).forEach(it -> it.accept("done", null));
-    assertThat(offer.share(1000)).isEqualTo(500);
+    assertThat(offer.window(1000)).isEqualTo(500);
   }
 
   @Test

@@ -21,18 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** Rejects the commands that a member with another codec cannot read. */
 public final class ReadableCheck implements ProposalScreen.Check {
 
-  private static final String EARLIER_LIBRARY =
-      "an earlier library, to which a member may return until the cluster is upgraded (level 7),";
-
   private final List<Release> others = new ArrayList<>();
 
   /** The members that have the same names. */
   private record Release(String members, Function<ByteBuffer, Optional<String>> check) {}
 
-  /**
-   * Creates the check against the members whose names differ from those of the codec. {@link
-   * NodeId#NOBODY} stands for a member that goes back to a release of the library below level 7.
-   */
+  /** Creates the check against the members whose names differ from those of the codec. */
   public ReadableCheck(Codec<?> codec, SortedMap<NodeId, Set<String>> differing) {
     Map<Set<String>, List<NodeId>> byNames = new LinkedHashMap<>();
     differing.forEach(
@@ -43,7 +37,7 @@ public final class ReadableCheck implements ProposalScreen.Check {
 
   private static String text(List<NodeId> nodes) {
     return nodes.stream()
-        .map(it -> it.equals(NodeId.NOBODY) ? EARLIER_LIBRARY : "member " + it)
+        .map(it -> "member " + it)
         .collect(Collectors.joining(" and "));
   }
 

@@ -36,10 +36,9 @@ final class ErasureAnswer {
    * What this node knows of the members apart from their reports.
    *
    * @param down the members that it has no connection to
-   * @param isOlder tells whether a member is known to run a release that cannot erase
    * @param hasHeardAll whether a member that is up has had the time to connect
    */
-  record Peers(Set<NodeId> down, Predicate<NodeId> isOlder, boolean hasHeardAll) {}
+  record Peers(Set<NodeId> down, boolean hasHeardAll) {}
 
   /**
    * Begins to collect the reports on the erasure that was requested in a slot.
@@ -71,10 +70,8 @@ final class ErasureAnswer {
       ErasureNote report = finished.getOrDefault(member, known.reportOf(member));
       if (finished.containsKey(member)) {
         addKept(member, report, remainders);
-      } else if (peers.isOlder.test(member)) {
-        remainders.add(older(member));
       } else if (peers.down.contains(member)) {
-        remainders.add(down(member, members.versions()));
+        remainders.add(down(member));
         isAwaited |= !peers.hasHeardAll;
       } else if (report.kind().isObstacle() && report.slot() >= slot) {
         remainders.add(blocked(member, report.kind()));
@@ -120,21 +117,12 @@ final class ErasureAnswer {
     }
   }
 
-  private static Remainder older(NodeId member) {
-    return of(
-        member,
-        Remainder.OLDER_RELEASE,
-        "runs a release of the library that cannot erase; upgrade it, and erase again");
-  }
-
-  private static Remainder down(NodeId member, Versions used) {
+  private static Remainder down(NodeId member) {
     return of(
         member,
         Remainder.DOWN,
-        (used.hasErasures()
-                ? "is not connected. It erases its files when it returns"
-                : "is not connected. Erase again when it has returned")
-            + "; if it never does, remove it from the cluster and wipe its disk");
+        "is not connected. It erases its files when it returns; if it never does, remove it from"
+            + " the cluster and wipe its disk");
   }
 
   private static Remainder unfinished(NodeId member, String why) {

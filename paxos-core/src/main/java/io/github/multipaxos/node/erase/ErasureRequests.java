@@ -44,17 +44,9 @@ public final class ErasureRequests {
    * What this node knows of the members. Called by any thread.
    *
    * @param absent the members to which it has no connection
-   * @param supported what a connected member has said that it supports
    */
   public record Members(
-      Supplier<ClusterConfiguration> configuration,
-      Supplier<Set<NodeId>> absent,
-      Function<NodeId, Optional<Versions>> supported) {
-
-    private boolean isOlder(NodeId member) {
-      return supported.apply(member).filter(it -> !it.hasErasures()).isPresent();
-    }
-  }
+      Supplier<ClusterConfiguration> configuration, Supplier<Set<NodeId>> absent) {}
 
   private final class Call {
     private final CompletableFuture<Erasure> result = new CompletableFuture<>();
@@ -80,10 +72,6 @@ public final class ErasureRequests {
     synchronized Optional<Runnable> completion() {
       Erasures now = known.get();
       long tick = ticks.now();
-      if (answer != null && now.slot() < answer.slot()) { // below level 10 it can be forgotten
-        answer = null;
-        requestedTick = tick;
-      }
       if (answer == null && requestSlotIn(now) > 0) {
         answer = new ErasureAnswer(requestSlotIn(now), tick, TIMEOUTS_TO_REPORT * electionTicks);
         requestedTick = tick;
@@ -97,7 +85,6 @@ public final class ErasureRequests {
       var peers =
           new ErasureAnswer.Peers(
               members.absent.get(),
-              members::isOlder,
               waited >= TIMEOUTS_TO_CONNECT * electionTicks);
       boolean isOverdue = tick - beganTick >= ticks.of(options.timeout());
       return answer
@@ -117,10 +104,6 @@ public final class ErasureRequests {
 
   /** Asks for the erasure of all that this node has applied, and more. Called by any thread. */
   public CompletableFuture<Erasure> add(ErasureOptions options, long appliedSlot) {
-    ClusterConfiguration now = members.configuration.get();
-    if (!now.versions().hasStateChecks()) {
-      return CompletableFuture.failedFuture(levelTooLow(now));
-    }
     Call call = new Call(options, appliedSlot);
     calls.add(call);
     String why = closed;
@@ -128,19 +111,6 @@ public final class ErasureRequests {
       close(why);
     }
     return call.result;
-  }
-
-  private PaxosException levelTooLow(ClusterConfiguration now) {
-    List<NodeId> older = now.members().keySet().stream().filter(members::isOlder).toList();
-    return new RejectedException(
-            RejectionReason.STORAGE,
-            "nothing is erased: that is impossible until the cluster is upgraded (to level 7, from "
-                + now.versions().level()
-                + ")"
-                + (older.isEmpty() ? "" : ". The members " + older + " run an older release")
-                + ". Once all members run this release, wait for upgrade-delay or run 'paxos"
-                + " members upgrade'")
-        .withCode(ErrorCodes.LEVEL_TOO_LOW);
   }
 
   private static PaxosException notChosen() {

@@ -193,7 +193,7 @@ public final class EpochTracker {
     missingStateMachine(next.epoch()).ifPresent(this::onMissingStateMachine);
     // Until it has joined, this node calls only those whom its settings name, or who call it.
     boolean hasJoined = cluster.hasJoinedBy(next) && misplaced.isEmpty();
-    relays.begin(hasJoined ? addresses(next) : local, next.membership(), next.versions());
+    relays.begin(hasJoined ? addresses(next) : local, next.membership());
     identities.forget(it -> MembershipStatus.of(it, next).isRemoved());
     operations.accept(next); // first, so that whoever hears of a removal is also rejected for it
     statusView.enter(next);

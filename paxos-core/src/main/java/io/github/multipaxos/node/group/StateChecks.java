@@ -54,9 +54,7 @@ final class StateChecks {
       isHashed = false;
     } else if (!isHashed && tick - restingTick >= patienceTicks) {
       isHashed = true;
-      if (core.configuration().versions().hasStateChecks()) {
-        applier.hashSoon();
-      }
+      applier.hashSoon();
     }
     if (tick >= rememberTick && applier.replayCheck().remember(core.agreed())) {
       rememberTick = tick + patienceTicks;
@@ -68,9 +66,7 @@ final class StateChecks {
       awaitedTick = tick;
     }
     isOverdue = tick - awaitedTick >= 2L * patienceTicks;
-    // Below level 7 a state that rests is never compared, so nothing may wait for that.
-    onConfirmed.accept(
-        core.configuration().versions().hasStateChecks() ? core.confirmedSlot() : slot);
+    onConfirmed.accept(core.confirmedSlot());
     Set<HashPart> parts = core.uncompared();
     if (parts.isEmpty()) {
       comparedTick = tick;

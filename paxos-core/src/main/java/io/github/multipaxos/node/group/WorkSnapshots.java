@@ -111,11 +111,7 @@ final class WorkSnapshots {
 
   /** A snapshot of a wrong state would outlast the return to the previous release (rule L10). */
   private boolean isChecked(ProtocolCore core) {
-    // Below level 7 a state that rests is never compared.
-    boolean isCompared =
-        !core.configuration().versions().hasStateChecks()
-            || Math.max(core.comparedSlot(), core.confirmedSlot()) >= dueSlot;
-    return isCompared
+    return Math.max(core.comparedSlot(), core.confirmedSlot()) >= dueSlot
         && isAnnounced.getAsBoolean()
         && applier.replayCheck().hasPassedAt(applier.appliedThrough());
   }

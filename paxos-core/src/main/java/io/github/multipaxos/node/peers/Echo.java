@@ -17,8 +17,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * What a member tells a peer so that both can measure their delays (rule K4).
  *
- * <p>An echo is the body of an {@link Extension}. Below level 11 it is the only command of a {@link
- * Forward}, in a {@link Relayed} that is addressed to its own sender.
+ * <p>An echo is the body of an {@link Extension}.
  *
  * <p>Its bytes are the format 1, a byte of flags, and six big-endian numbers of eight bytes in the
  * order of the components. One byte with the {@link Lag} follows, and then the {@link Progress} as
@@ -56,8 +55,8 @@ record Echo(
     this(sentNanos, peerBootId, transit, delay, Optional.empty());
   }
 
-  /** Returns the message for the peers in a cluster that uses these versions. */
-  Relayed toMessage(NodeId self, long bootId, Versions used) {
+  /** Returns the message for a peer. */
+  Relayed toMessage(NodeId self, long bootId) {
     int flags =
         (transit.isPresent() ? HAS_TRANSIT : 0)
             | (delay.votes().isPresent() ? HAS_VOTES : 0)
@@ -84,19 +83,7 @@ record Echo(
     if (rate > 0) {
       out.putDouble(rate);
     }
-    if (used.hasBounds()) {
-      return new Extension(self, bootId, Extension.ECHO, Bytes.wrap(bytes)).envelope();
-    }
-    CommandList command = CommandList.numbered(new CommandId(self, 1, 1), List.of(bytes));
-    return new Relayed(self, bootId, self, 0, new Forward(Ballot.NONE, command));
-  }
-
-  /** Returns the echo in a message of a level below 11. */
-  static Optional<Echo> of(Relayed relayed) {
-    if (!(relayed.message() instanceof Forward forward) || forward.commands().size() != 1) {
-      return Optional.empty();
-    }
-    return of(forward.commands().get(0).payload());
+    return new Extension(self, bootId, Extension.ECHO, Bytes.wrap(bytes)).envelope();
   }
 
   /** Reads an echo; empty if it has another format or impossible values. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A message for a directly connected peer that can gain kinds and fields, from level 11 on. A node
+ * A message for a directly connected peer that can gain kinds and fields. A node
  * ignores a kind that it does not know.
  *
  * <p>{@link Message} cannot gain a type, and a custom transport carries only those that it knows.

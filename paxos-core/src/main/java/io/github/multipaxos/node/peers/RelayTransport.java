@@ -53,7 +53,6 @@ public final class RelayTransport extends ForwardingTransport {
 
   private volatile Routes routes;
   private Reachability reported = Reachability.NONE;
-  private Versions used = Versions.FIRST;
   private long reportedTick;
   private long echoedTick;
   private long introducedTick;
@@ -93,8 +92,7 @@ public final class RelayTransport extends ForwardingTransport {
   }
 
   /** Connects to the members of a new configuration. Called only by the protocol thread. */
-  public void begin(Members next, Membership membership, Versions versions) {
-    used = versions;
+  public void begin(Members next, Membership membership) {
     routes = routes(membership);
     setMembers(next);
   }
@@ -163,7 +161,7 @@ public final class RelayTransport extends ForwardingTransport {
     long bootId = self.boots().bootId();
     delays
         .measure(routes, this, callers)
-        .forEach((peer, echo) -> super.send(peer, echo.toMessage(self.node(), bootId, used)));
+        .forEach((peer, echo) -> super.send(peer, echo.toMessage(self.node(), bootId)));
     return true;
   }
 
@@ -248,12 +246,10 @@ public final class RelayTransport extends ForwardingTransport {
     if (!envelope.from().equals(from)) {
       return;
     }
-    Extension extension = Extension.in(envelope).orElse(null);
-    if (extension == null) { // the peer has not reached level 11
-      Echo.of(envelope).ifPresent(echo -> onEcho(envelope, echo));
-    } else if (extension.kind() == Extension.ECHO) {
-      Echo.of(extension.body()).ifPresent(echo -> onEcho(envelope, echo));
-    }
+    Extension.in(envelope)
+        .filter(it -> it.kind() == Extension.ECHO)
+        .flatMap(it -> Echo.of(it.body()))
+        .ifPresent(echo -> onEcho(envelope, echo));
   }
 
   private void onEcho(Relayed envelope, Echo echo) {

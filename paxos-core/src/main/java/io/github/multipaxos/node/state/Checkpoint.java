@@ -28,7 +28,7 @@ import java.util.Set;
  * @param applied which commands have been applied
  * @param skips which commands have been skipped
  * @param names what the members can read
- * @param erasures who has yet to erase old data; stored from level 10 on
+ * @param erasures who has yet to erase old data
  * @param written what the release that wrote the application's state knows of it
  * @param application the application's state
  */
@@ -52,9 +52,9 @@ public record Checkpoint(
    * @param names its {@link io.github.multipaxos.node.state.names.StateNames}; empty if they are
    *     unknown
    * @param digest the digest of the state machine, if there are names
-   * @param kind the kind of the state machine; stored from level 9 on
+   * @param kind the kind of the state machine
    * @param hazard a warning about the state, which is cut to 2,000 characters; empty if there is
-   *     none. Stored from level 9 on
+   *     none
    */
   public record Written(Set<String> names, long digest, MachineKind kind, String hazard) {
     static final Written UNKNOWN = new Written(Set.of(), StateMachine.NO_DIGEST);
@@ -155,16 +155,7 @@ public record Checkpoint(
   }
 
   public void writeTo(DataOutputStream out) throws IOException {
-    boolean hasKind = configuration.versions().hasKinds();
-    boolean hasErasures = configuration.versions().hasErasures();
-    boolean hasReleases =
-        hasKind
-            || (configuration.versions().hasStateChecks()
-                && (names.hasHistory() || !written.names.isEmpty()));
-    boolean hasFacts = hasReleases || skips.lastSlot() > 0 || !names.isEmpty();
-    SnapshotPreamble.write(
-        new SnapshotPreamble.Header(configuration, hasFacts, hasReleases, hasKind, hasErasures),
-        out);
+    SnapshotPreamble.write(configuration, SnapshotPreamble.WITH_ERASURES, out);
     out.writeLong(slot);
     out.writeLong(timeMillis);
     out.writeLong(hash);
@@ -173,22 +164,14 @@ public record Checkpoint(
     out.writeBoolean(results.isComplete());
     out.writeLong(results.hash());
     applied.writeTo(out);
-    if (hasFacts) {
-      skips.writeTo(out);
-      names.writeTo(out);
-    }
-    if (hasReleases) {
-      names.writeReleases(out);
-      Announcement.write(written.names, out);
-      out.writeLong(written.digest);
-    }
-    if (hasKind) {
-      out.writeUTF(written.kind.words());
-      out.writeUTF(written.hazard);
-    }
-    if (hasErasures) {
-      erasures.writeTo(out);
-    }
+    skips.writeTo(out);
+    names.writeTo(out);
+    names.writeReleases(out);
+    Announcement.write(written.names, out);
+    out.writeLong(written.digest);
+    out.writeUTF(written.kind.words());
+    out.writeUTF(written.hazard);
+    erasures.writeTo(out);
     application.writeTo(out);
     out.flush();
   }

@@ -6,6 +6,7 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.names.ReleaseNames;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.MigrationState;
 import java.util.Collection;
@@ -78,7 +79,7 @@ public final class DeletedCode {
     if ((version != usedVersion || names != checkedNames) && !isUnneeded) {
       requireVersion(version, "the log has a command");
       boolean endsMigrations =
-          members.versions().hasReleaseChecks() && tables != null && tables.isEmpty();
+          LevelRules.of(members.versions()).hasReleaseChecks() && tables != null && tables.isEmpty();
       requireMigrations(listedByAll(names), version, endsMigrations);
       usedVersion = version;
       Optional<String> added = endsMigrations ? refusalOfAddition(names) : Optional.empty();

@@ -150,7 +150,7 @@ public final class Fullness implements Capacity {
   /** Returns the note that this member must send now, if any. Called by the protocol thread. */
   public Optional<ClusterNote> dueNote(ClusterConfiguration members) {
     boolean counts = isFull && members.membership().mayLead(settings.self());
-    if (!(counts || notes.containsKey(settings.self())) || !members.versions().hasBounds()) {
+    if (!counts && !notes.containsKey(settings.self())) {
       return Optional.empty();
     }
     ClusterNote note = new ClusterNote(ClusterNote.Kind.FULL, counts ? limit : 0, 0);

@@ -16,6 +16,7 @@ import io.github.multipaxos.node.state.names.StateNames;
 import io.github.multipaxos.node.state.names.TableForms;
 import io.github.multipaxos.node.state.names.TypeGaps.Gap;
 import io.github.multipaxos.node.state.names.TypeGaps.Kind;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.wrapper.Sampler;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -74,7 +75,7 @@ public final class MachineSnapshots {
   /** Learns the names of the state from a snapshot of the machine, which is still empty. */
   private Set<String> probe() {
     SnapshotContext context =
-        SnapshotContext.ofCapture(SnapshotContext.NEWEST, /* needsUses= */ false);
+        SnapshotContext.ofCapture(/* needsUses= */ false);
     try {
       write(context.around(machine::snapshot), context, OutputStream.nullOutputStream());
       return context.parts().isEmpty() ? Set.of() : namesWith(context, machine.digest());
@@ -141,20 +142,16 @@ public final class MachineSnapshots {
    * @throws PutOff if the log should stay for another release. Writing may throw it too
    */
   Checkpoint capture(Checkpoint library) {
-    boolean hasChecks = library.configuration().versions().hasStateChecks();
     boolean isMixed = isMixed(library.names());
     SnapshotContext context =
-        SnapshotContext.ofCapture(library.configuration().versions(), isMixed);
+        SnapshotContext.ofCapture(isMixed);
     Snapshot application = context.around(machine::snapshot);
     if (application == Snapshot.NONE && !hasStore) { // the log would be compacted for nothing
       throw new IllegalStateException(
           "snapshot() returns Snapshot.NONE, but the node has no store on disk; pass it to"
               + " diskState(…) of the builder");
     }
-    Checkpoint.Written written =
-        hasChecks
-            ? describe(context, library.configuration().versions())
-            : Checkpoint.Written.UNKNOWN;
+    Checkpoint.Written written = describe(context);
     if (isMixed) {
       requireReadable(library, written, context);
     } else {
@@ -174,15 +171,14 @@ public final class MachineSnapshots {
         });
   }
 
-  private Checkpoint.Written describe(SnapshotContext context, Versions versions) {
+  private Checkpoint.Written describe(SnapshotContext context) {
     if (context.parts().isEmpty() && own.state().isEmpty()) {
       return Checkpoint.Written.UNKNOWN;
     }
     long digest = machine.digest();
     Set<String> names = context.parts().isEmpty() ? own.state() : namesWith(context, digest);
-    // A member of level 11 would take further names for those of a state that was converted.
     return new Checkpoint.Written(
-        versions.hasReleaseChecks() ? StateNames.withPresentNames(names, context.parts()) : names,
+        StateNames.withPresentNames(names, context.parts()),
         isSampled() ? StateMachine.NO_DIGEST : digest);
   }
 
@@ -305,7 +301,7 @@ public final class MachineSnapshots {
     String loss = RemovedTables.loss(context.removed(), library.written().names()).orElse(null);
     if (loss == null) {
       return;
-    } else if (library.configuration().versions().hasReleaseChecks()) {
+    } else if (LevelRules.of(library.configuration().versions()).hasReleaseChecks()) {
       throw new IOException("the data is intact, but " + loss);
     }
     NodeWarning warning =

@@ -3,6 +3,7 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.protocol.step.Effects.ReadBack;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.MigrationState;
@@ -71,7 +72,7 @@ public final class Milestones {
   }
 
   private boolean mayExistAt(Versions used) {
-    return (tables != null || isWitness) && used.commands() > 1 && used.hasReleaseChecks();
+    return (tables != null || isWitness) && used.commands() > 1 && LevelRules.of(used).hasReleaseChecks();
   }
 
   /** Notes that the version has risen after commands. Called by the thread that applies. */

@@ -8,6 +8,7 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.NodeThread;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.state.skip.BadCommands;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.QueryPool;
 import io.github.multipaxos.wrapper.TimerTurn;
@@ -67,22 +68,22 @@ record NodeCalls(
 
   @Override
   public boolean mustTimersAdvance() {
-    return versions.get().hasBounds();
+    return LevelRules.of(versions.get()).hasBounds();
   }
 
   @Override
   public boolean mayTimersRepeat() {
-    return versions.get().hasReleaseChecks();
+    return LevelRules.of(versions.get()).hasReleaseChecks();
   }
 
   @Override
   public boolean hasTimerTurns() {
-    return versions.get().level() >= TimerTurn.LEVEL;
+    return LevelRules.of(versions.get()).hasTimerTurns();
   }
 
   @Override
   public boolean hasKeyRows() {
-    return versions.get().hasKeyRows();
+    return LevelRules.of(versions.get()).hasKeyRows();
   }
 
   @Override

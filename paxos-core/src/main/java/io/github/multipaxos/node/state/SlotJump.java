@@ -23,7 +23,7 @@ import java.util.Set;
  * last slot of the data, then the clock is wrong now or was wrong at an earlier jump. In that case
  * {@link #SLOTS_TO_SKIP} are left out.
  *
- * <p>From level 12 on, the slots continue {@link #AHEAD_OF_TOKENS} above that time. {@link
+ * <p>In addition, the slots continue {@link #AHEAD_OF_TOKENS} above that time. {@link
  * io.github.multipaxos.Tokens} recognizes such a slot, and continues from it. The tokens of the old
  * cluster have followed its clock, which may be ahead of that of this machine.
  *
@@ -45,11 +45,9 @@ public record SlotJump(long from, long to) {
   private static final long FIRST_FOR_TOKENS = 1L << 51;
 
   /** Returns the jump of a cluster that continues after {@code slot} at the time {@code now}. */
-  public static SlotJump after(long slot, Versions used, Instant now) {
-    long present = ChronoUnit.MICROS.between(Instant.EPOCH, now);
-    if (used.hasReleaseChecks()) {
-      present = Math.max(present + AHEAD_OF_TOKENS, FIRST_FOR_TOKENS);
-    }
+  public static SlotJump after(long slot, Instant now) {
+    long micros = ChronoUnit.MICROS.between(Instant.EPOCH, now);
+    long present = Math.max(micros + AHEAD_OF_TOKENS, FIRST_FOR_TOKENS);
     return new SlotJump(slot, present > slot ? present : Math.addExact(slot, SLOTS_TO_SKIP));
   }
 
@@ -69,6 +67,6 @@ public record SlotJump(long from, long to) {
             && log.chosenThrough() == log.settledThrough();
     // The stop sign of a restored cluster follows its snapshot.
     boolean hasJumped = restored.endsWithJump() && log.chosenThrough() <= restored.newest() + 1;
-    return hasYetToLead && !hasJumped ? after(log.chosenThrough(), members.versions(), now) : NONE;
+    return hasYetToLead && !hasJumped ? after(log.chosenThrough(), now) : NONE;
   }
 }

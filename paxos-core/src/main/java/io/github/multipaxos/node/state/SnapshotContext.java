@@ -16,12 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotContext {
 
-  /** The versions with which a snapshot may have everything. */
-  static final Versions NEWEST = new Versions(Versions.NEWEST_LEVEL, 1);
-
   private static final ThreadLocal<SnapshotContext> CURRENT = new ThreadLocal<>();
 
-  private final Versions used;
   private final @Nullable Set<String> uses;
   private final boolean mayDrop;
   private final List<Set<String>> parts = new ArrayList<>();
@@ -34,18 +30,17 @@ public final class SnapshotContext {
     T run() throws E;
   }
 
-  private SnapshotContext(Versions used, boolean needsUses, boolean mayDrop) {
-    this.used = used;
+  private SnapshotContext(boolean needsUses, boolean mayDrop) {
     this.uses = needsUses ? new HashSet<>() : null;
     this.mayDrop = mayDrop;
   }
 
-  static SnapshotContext ofCapture(Versions used, boolean needsUses) {
-    return new SnapshotContext(used, needsUses, /* mayDrop= */ false);
+  static SnapshotContext ofCapture(boolean needsUses) {
+    return new SnapshotContext(needsUses, /* mayDrop= */ false);
   }
 
   static SnapshotContext ofRestore(boolean mayDrop) {
-    return new SnapshotContext(NEWEST, /* needsUses= */ false, mayDrop);
+    return new SnapshotContext(/* needsUses= */ false, mayDrop);
   }
 
   /** Returns the context of this thread, or null if no node is calling. */
@@ -71,16 +66,6 @@ public final class SnapshotContext {
 
   List<Set<String>> parts() {
     return parts;
-  }
-
-  /** Returns whether all members can read a null. */
-  public boolean hasNulls() {
-    return used.hasStateChecks();
-  }
-
-  /** Returns whether all members can read a text with half of a surrogate pair. */
-  public boolean hasAnyText() {
-    return used.hasAnyText();
   }
 
   /**

@@ -29,8 +29,8 @@ public final class SnapshotPreamble {
   /** Also has the {@link MachineKind} and the hazard of the state. */
   private static final int WITH_KIND = 7;
 
-  /** Also has the erasures. */
-  private static final int WITH_ERASURES = 8;
+  /** Also has the erasures. Snapshots are written in this format; the others are only read. */
+  static final int WITH_ERASURES = 8;
 
   private static final int MAX_CONFIGURATION_BYTES = 1 << 18;
 
@@ -44,17 +44,17 @@ public final class SnapshotPreamble {
       boolean hasKind,
       boolean hasErasures) {}
 
-  /** Writes the header of a snapshot. */
+  /** Writes the header of the oldest format that is read, for a snapshot that is migrated. */
   public static void write(ClusterConfiguration configuration, DataOutputStream out)
       throws IOException {
-    write(new Header(configuration, false, false, false, false), out);
+    write(configuration, VERSION, out);
   }
 
-  static void write(Header header, DataOutputStream out) throws IOException {
+  static void write(ClusterConfiguration configuration, int format, DataOutputStream out)
+      throws IOException {
     out.writeInt(MAGIC);
-    int withoutKind = header.hasReleases ? WITH_RELEASES : header.hasFacts ? WITH_SKIPS : VERSION;
-    out.writeInt(header.hasErasures ? WITH_ERASURES : header.hasKind ? WITH_KIND : withoutKind);
-    byte[] members = header.configuration.toBytes().toArray();
+    out.writeInt(format);
+    byte[] members = configuration.toBytes().toArray();
     out.writeInt(members.length);
     out.write(members);
   }

@@ -10,6 +10,7 @@ import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.names.ReleaseNames;
 import io.github.multipaxos.node.state.names.TableForms;
 import io.github.multipaxos.protocol.epoch.HashPart;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableValues;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public final class ValueComparison {
     if (own != null && (names != seenNames || members != seenMembers)) {
       seenNames = names;
       seenMembers = members;
-      scope = members.versions().hasReleaseChecks() ? choose(own, names, members) : DigestScope.OWN;
+      scope = LevelRules.of(members.versions()).hasReleaseChecks() ? choose(own, names, members) : DigestScope.OWN;
     }
     return scope;
   }
@@ -82,7 +83,7 @@ public final class ValueComparison {
     Set<String> changed = new TreeSet<>();
     related.forEach(one -> related.forEach(other -> changed.addAll(one.changedIn(other))));
     // An equal digest releases the rows of an outbox, so it must cover them (rule TB12).
-    if (StateHashes.comparesSeparately(members.versions())
+    if (LevelRules.of(members.versions()).comparesSeparately()
         && !changed.isEmpty()
         && sampler != null
         && changed.stream().noneMatch(sampler::isOutbox)) {

@@ -7,6 +7,7 @@ import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
@@ -88,7 +89,7 @@ public final class DivergenceDetector {
 
   public DivergenceDetector(ProtocolConfig config, Outbox outbox, Versions used) {
     this.logsTies =
-        used.hasBounds()
+        LevelRules.of(used).hasBounds()
             && config.membership().leaders().size() < config.membership().voters().size();
     this.self = config.self();
     this.membership = config.membership();

@@ -141,7 +141,7 @@ public final class ClientRequests {
       if (commands.isEmpty()) {
         return;
       }
-      leadership.propose(clocks.batch(join(commands)), chosenThrough, tick);
+      leadership.propose(clocks.batch(CommandList.join(commands)), chosenThrough, tick);
     }
   }
 
@@ -166,12 +166,7 @@ public final class ClientRequests {
 
   private void send(Ballot leader, List<CommandRun> commands) {
     List<CommandRun> marked = UrgentMarks.append(commands, proposals::isUrgent);
-    outbox.send(leader.node(), new Forward(leader, join(marked)));
-  }
-
-  /** The list stays flat only once no member can return to a release that cannot read it. */
-  private CommandList join(List<CommandRun> runs) {
-    return CommandList.join(runs, epoch.configuration().versions().hasFlatBatches());
+    outbox.send(leader.node(), new Forward(leader, CommandList.join(marked)));
   }
 
   /** Requests a read index from the leader, which may be this node itself. */

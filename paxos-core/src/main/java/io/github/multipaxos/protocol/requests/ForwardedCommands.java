@@ -127,7 +127,7 @@ public final class ForwardedCommands {
         CommandRun one = run.slice(index, index + 1);
         if (hasRoomFor(one, isUrgent)) {
           // A copy, because a view would keep more bytes in memory than the backlog counts.
-          enqueue(CommandList.join(List.of(one), false).runs().get(0), isUrgent);
+          enqueue(CommandList.join(List.of(one)).runs().get(0), isUrgent);
         } else {
           refused.add(one.id(0));
         }

@@ -17,4 +17,52 @@ public record LevelRules(int level) {
   public static LevelRules of(Versions used) {
     return new LevelRules(used.level());
   }
+
+  /** Returns whether the rolling hash takes a batch as a whole, and not command by command. */
+  public boolean hasFlatBatches() {
+    return level >= 4;
+  }
+
+  /** Returns whether states are hashed part by part, and the releases of members are recorded. */
+  public boolean hasStateChecks() {
+    return level >= 7;
+  }
+
+  /** Returns whether the hash of a state covers the order of its maps and sets. */
+  public boolean hasOrderChecks() {
+    return level >= 9;
+  }
+
+  /** Returns whether every restore keeps who has yet to erase. */
+  public boolean hasErasures() {
+    return level >= 10;
+  }
+
+  /** Returns whether each timer of a table must advance, and a tie is noted in the log. */
+  public boolean hasBounds() {
+    return level >= 11;
+  }
+
+  /**
+   * Returns whether the keys of tables are hashed, timers may repeat in one request, an empty state
+   * ends its migrations, and the rows of a removed table are never dropped.
+   */
+  public boolean hasReleaseChecks() {
+    return level >= 12;
+  }
+
+  /** Returns whether an idempotency key takes one row, and none if its command is to be retried. */
+  public boolean hasKeyRows() {
+    return level >= 13;
+  }
+
+  /** Returns whether timers take turns with the commands (rule BD12). */
+  public boolean hasTimerTurns() {
+    return level >= 14;
+  }
+
+  /** Returns whether a changed table or request leaves the others comparable (rules RL4, RL5). */
+  public boolean comparesSeparately() {
+    return level >= 14;
+  }
 }

@@ -46,7 +46,7 @@ public record UpgradeTerms(
         foundingCommands,
         redialTicks,
         false,
-        isImmediateWhenNew ? Math.min(LevelRules.SERVED, supported.level()) : 1);
+        isImmediateWhenNew && supported.level() >= LevelRules.SERVED ? LevelRules.SERVED : 1);
   }
 
   /** Creates settings with which the command version of a new cluster waits for the delay. */

@@ -3,7 +3,7 @@
  * settings.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/identity.md}, {@code docs/internals/comparing-states.md} and {@code
+ * docs/internals/identity.md}, {@code docs/internals/comparing-states.md}, {@code docs/internals/bounds.md} and {@code
  * docs/internals/releases.md}.
  */
 @NullMarked

@@ -38,27 +38,29 @@ class EchoTest {
 
   private static final String SAMPLE = WITHOUT_LAG + "03";
 
-  private static Relayed carrying(String hex) {
-    CommandList command =
-        CommandList.numbered(new CommandId(SENDER, 1, 1), List.of(HexFormat.of().parseHex(hex)));
-    return new Relayed(SENDER, 7, SENDER, 0, new Forward(Ballot.NONE, command));
+  private static Bytes carrying(String hex) {
+    return Bytes.wrap(HexFormat.of().parseHex(hex));
+  }
+
+  private static Bytes bodyOf(Echo echo) {
+    return Extension.in(echo.toMessage(SENDER, 7)).orElseThrow().body();
   }
 
   @Test
   void writesAndReadsItsSample() {
-    assertThat(ECHO.toMessage(SENDER, 7, new Versions(10, 1))).isEqualTo(carrying(SAMPLE));
+    assertThat(bodyOf(ECHO)).isEqualTo(carrying(SAMPLE));
     assertThat(Echo.of(carrying(SAMPLE))).contains(ECHO);
     assertThat(Echo.of(carrying(SAMPLE + "ff"))).contains(ECHO);
   }
 
   /** A custom transport sends the envelope, so its form never changes either. */
   @Test
-  void isAnExtensionFromLevel11On() {
+  void isAnExtension() {
     byte[] body = HexFormat.of().parseHex(SAMPLE);
     CommandList command = CommandList.numbered(new CommandId(SENDER, 2, 1), List.of(body));
     Relayed envelope = new Relayed(SENDER, 7, SENDER, 0, new Forward(Ballot.NONE, command));
 
-    assertThat(ECHO.toMessage(SENDER, 7, new Versions(11, 1))).isEqualTo(envelope);
+    assertThat(ECHO.toMessage(SENDER, 7)).isEqualTo(envelope);
     assertThat(Extension.in(envelope)).contains(new Extension(SENDER, 7, 1, Bytes.wrap(body)));
   }
 
@@ -78,7 +80,7 @@ class EchoTest {
     String slot = "0000000000000009";
     assertThat(Echo.of(carrying(SAMPLE + "0000000000000007000000000000000801" + slot)))
         .contains(echo);
-    assertThat(Echo.of(echo.toMessage(SENDER, 7, Versions.FIRST))).contains(echo);
+    assertThat(Echo.of(bodyOf(echo))).contains(echo);
     assertThat(Echo.of(carrying(SAMPLE + "ffffffffffffffff000000000000000801" + slot)))
         .contains(ECHO);
   }
@@ -89,7 +91,7 @@ class EchoTest {
     Echo echo =
         new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9, 2.5)));
 
-    assertThat(echo.toMessage(SENDER, 7, Versions.FIRST))
+    assertThat(bodyOf(echo))
         .isEqualTo(carrying(progress + "4004000000000000"));
     assertThat(Echo.of(carrying(progress + "4004000000000000"))).contains(echo);
     for (String impossible : List.of("7ff8000000000000", "7ff0000000000000", "c004000000000000")) {
@@ -123,7 +125,7 @@ class EchoTest {
             OptionalLong.empty(),
             new MemberDelay(0, 0, OptionalLong.empty(), false, Lag.NONE));
 
-    assertThat(Echo.of(first.toMessage(SENDER, 7, Versions.FIRST))).contains(first);
+    assertThat(Echo.of(bodyOf(first))).contains(first);
   }
 
   @Test
@@ -132,7 +134,6 @@ class EchoTest {
     assertThat(Echo.of(carrying(SAMPLE.substring(0, 98)))).isEmpty();
     assertThat(Echo.of(carrying(SAMPLE.replace("0000000000000005", "ffffffffffffffff")))).isEmpty();
     assertThat(Echo.of(carrying(SAMPLE.replace("0000000000000006", "7fffffffffffffff")))).isEmpty();
-    assertThat(Echo.of(new Relayed(SENDER, 7, SENDER, 0, new Fetch(1, 1)))).isEmpty();
   }
 
   @Test

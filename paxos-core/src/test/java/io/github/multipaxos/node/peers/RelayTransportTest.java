@@ -295,32 +295,13 @@ class RelayTransportTest {
     assertThat(nodes.get(1).relays.unreachable()).contains(NodeId.of(2));
   }
 
-  /** The members do not learn of an upgrade at the same moment. */
-  @Test
-  void measuresRoundTripsBetweenLevels10And11() {
-    Set<NodeId> extending = new HashSet<>();
-    isLost =
-        message -> {
-          Extension.in(message).ifPresent(it -> extending.add(it.from()));
-          return false;
-        };
-    nodes.forEach(
-        (id, it) -> it.relays.begin(FOUR, FOUR.majority(), new Versions(id < 3 ? 11 : 10, 1)));
-
-    pass(600); // until the earlier echoes are forgotten
-
-    assertThat(extending).containsOnly(NodeId.of(1), NodeId.of(2));
-    assertThat(nodes.get(2).relays.delays().reading().roundTrips())
-        .containsOnlyKeys(NodeId.of(1), NodeId.of(3));
-  }
-
   @Test
   void ignoresAnExtensionOfAnUnknownKind() {
     Node one = nodes.get(1);
     NodeId two = NodeId.of(2);
     MemberDelay delay = new MemberDelay(4, 5, OptionalLong.of(6), true, Lag.RESTORING);
     Message echo =
-        new Echo(1, 50, OptionalLong.of(3), delay).toMessage(two, 51, new Versions(11, 1));
+        new Echo(1, 50, OptionalLong.of(3), delay).toMessage(two, 51);
     isLost = message -> message instanceof Relayed;
     one.heard.clear();
 

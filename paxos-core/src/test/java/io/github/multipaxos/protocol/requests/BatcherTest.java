@@ -33,7 +33,7 @@ class BatcherTest {
   }
 
   private static List<Command> commands(List<CommandRun> runs) {
-    return CommandList.join(runs, false);
+    return CommandList.join(runs);
   }
 
   private void forwarded(Command... commands) {

@@ -57,7 +57,7 @@ class ProposalsTest {
 
   private List<List<Command>> overdue(Ballot ballot, long tick, long batchBytes) {
     return proposals.overdue(ballot, tick, batchBytes).stream()
-        .<List<Command>>map(runs -> CommandList.join(runs, false))
+        .<List<Command>>map(runs -> CommandList.join(runs))
         .toList();
   }
 

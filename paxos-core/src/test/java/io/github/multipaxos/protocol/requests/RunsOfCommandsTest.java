@@ -64,7 +64,7 @@ class RunsOfCommandsTest {
           pass(commands(1, next, count), isWhole, list -> proposals.onProposed(list, deadline));
           next += count;
         }
-        case 2, 3, 4 -> seen.add(CommandList.join(batcher.forLeader(ballot, tick), false));
+        case 2, 3, 4 -> seen.add(CommandList.join(batcher.forLeader(ballot, tick)));
         case 5 -> pass(some, isWhole, it -> proposals.onChosen(new Decree.CommandBatch(0, 0, it)));
         case 6 -> {
           Refused.Cause cause = List.of(Refused.Cause.values()).get(random.nextInt(3));
@@ -73,7 +73,7 @@ class RunsOfCommandsTest {
         case 7 -> proposals.onRecovered(ballot(++counter, 2));
         default -> {
           for (List<CommandRun> runs : proposals.overdue(ballot, tick, Long.MAX_VALUE)) {
-            seen.add(CommandList.join(runs, false));
+            seen.add(CommandList.join(runs));
           }
         }
       }
@@ -108,7 +108,7 @@ class RunsOfCommandsTest {
         List<Command> some = commands(2, 1 + step + random.nextInt(8), 1 + random.nextInt(5));
         pass(some, isWhole, list -> forwarded.onForward(NODE_2, new Forward(ballot, list)));
       } else {
-        seen.add(CommandList.join(batcher.forSlot(ballot, step), false));
+        seen.add(CommandList.join(batcher.forSlot(ballot, step)));
       }
       outbox.drain().messages().forEach(it -> seen.addAll(((Refused) it.message()).ids()));
     }

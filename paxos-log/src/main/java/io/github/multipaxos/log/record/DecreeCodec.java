@@ -21,7 +21,7 @@ import java.util.List;
 final class DecreeCodec {
 
   private static final byte NOOP = 1;
-  private static final byte COMMAND_BATCH = 2;
+  private static final byte COMMAND_BATCH = 2; // only read
   private static final byte STOP_SIGN = 3;
   private static final byte FLAT_BATCH = 4;
 
@@ -32,15 +32,12 @@ final class DecreeCodec {
 
   /** Returns whether the decree is written as a flat batch, which record format 3 added. */
   static boolean isFlat(Decree decree) {
-    return decree instanceof CommandBatch batch && batch.commandList().staysFlat();
+    return decree instanceof CommandBatch;
   }
 
   static long bytes(Decree decree) {
     if (decree instanceof CommandBatch batch) {
-      CommandList commands = batch.commandList();
-      return commands.staysFlat()
-          ? (long) BATCH_BYTES + commands.encoded().size()
-          : BATCH_BYTES + (long) COMMAND_BYTES * commands.size() + commands.payloadBytes();
+      return (long) BATCH_BYTES + batch.commandList().encoded().size();
     } else if (decree instanceof StopSign sign) {
       return 1 + 4 + 4 + sign.next().toBytes().size();
     }
@@ -62,26 +59,10 @@ final class DecreeCodec {
   }
 
   private static void writeBatch(CommandBatch batch, ByteBuffer to) {
-    CommandList commands = batch.commandList();
-    to.put(commands.staysFlat() ? FLAT_BATCH : COMMAND_BATCH);
-    to.putLong(batch.clockMillis()).putLong(batch.elapsedMillis());
-    if (commands.staysFlat()) {
-      to.putInt(commands.encoded().size());
-      commands.encoded().copyTo(to);
-    } else {
-      to.putInt(commands.size());
-      for (CommandRun run : commands.runs()) {
-        writeCommands(run, to);
-      }
-    }
-  }
-
-  private static void writeCommands(CommandRun run, ByteBuffer to) {
-    for (int i = 0; i < run.size(); i++) {
-      ByteBuffer payload = run.payload(i);
-      to.putInt(run.origin().value()).putLong(run.boot()).putLong(run.firstSequence() + i);
-      to.putInt(payload.remaining()).put(payload);
-    }
+    Bytes commands = batch.commandList().encoded();
+    to.put(FLAT_BATCH).putLong(batch.clockMillis()).putLong(batch.elapsedMillis());
+    to.putInt(commands.size());
+    commands.copyTo(to);
   }
 
   static Decree read(ByteBuffer from) throws MalformedRecordException {
@@ -91,7 +72,7 @@ final class DecreeCodec {
       case COMMAND_BATCH -> readBatch(from);
       case FLAT_BATCH ->
           new CommandBatch(
-              from.getLong(), from.getLong(), CommandList.decode(readBytes(from, "batch"), true));
+              from.getLong(), from.getLong(), CommandList.decode(readBytes(from, "batch")));
       case STOP_SIGN -> {
         NodeId successor = NodeId.of(from.getInt());
         yield new StopSign(ClusterConfiguration.of(readBytes(from, "configuration")), successor);

@@ -76,19 +76,7 @@ public record RecoveredCluster(SurvivingHistory history, Consumer<String> progre
   void copyTo(SnapshotStore snapshots, Consumer<LogRecord> log) throws IOException {
     copySnapshot(snapshots, log);
     copyRecords(log);
-    history.adopted().forEach((slot, it) -> log.accept(new LogRecord.Learnt(slot, atLevel(it))));
-  }
-
-  /**
-   * Returns the decree in a form that the level of the new cluster allows. After damage, the
-   * history may have a vote of a later epoch without the stop sign that finalized an upgrade.
-   */
-  private Decree atLevel(Decree decree) {
-    if (decree instanceof CommandBatch batch && !history.members().versions().hasFlatBatches()) {
-      CommandList commands = CommandList.join(batch.commandList().runs(), false);
-      return new CommandBatch(batch.clockMillis(), batch.elapsedMillis(), commands);
-    }
-    return decree;
+    history.adopted().forEach((slot, it) -> log.accept(new LogRecord.Learnt(slot, it)));
   }
 
   /**

@@ -37,12 +37,8 @@ public record RestoredCluster(Path file, long slot, Consumer<String> progress)
     implements NewCluster.HistorySource {
 
   /** Returns the slot of the first snapshot of a cluster that is restored at {@code now}. */
-  public static long slotAfter(Path file, Backup backup, Instant now) throws IOException {
-    return slotAfter(backup, contentOf(file, BackupContent::members).versions(), now);
-  }
-
-  static long slotAfter(Backup backup, Versions used, Instant now) {
-    return SlotJump.after(backup.slot(), used, now).to();
+  public static long slotAfter(Backup backup, Instant now) {
+    return SlotJump.after(backup.slot(), now).to();
   }
 
   /**

@@ -32,7 +32,7 @@ public record SimulatedCommands(
 
   /** Restores a backup, and returns the id of the first member. */
   public NodeId restore(Path file, Instant now) throws IOException {
-    long slot = RestoredCluster.slotAfter(file, Backup.verify(file), now);
+    long slot = RestoredCluster.slotAfter(Backup.verify(file), now);
     RestoredCluster history = new RestoredCluster(file, slot, line -> {});
     return write(history.firstMember(), history, target);
   }
@@ -40,7 +40,7 @@ public record SimulatedCommands(
   /** Restores a backup with the threads and the clock of the command, for tests in real time. */
   public static void restoreInRealTime(Path file, ClusterId cluster, Path target)
       throws IOException {
-    long slot = RestoredCluster.slotAfter(file, Backup.verify(file), Instant.now());
+    long slot = RestoredCluster.slotAfter(Backup.verify(file), Instant.now());
     RestoredCluster history = new RestoredCluster(file, slot, line -> {});
     new NewCluster(cluster, history.firstMember(), target).write(history, "", line -> {});
   }

@@ -65,8 +65,6 @@ class RecordCodecTest {
         new LogRecord.Voted(1, new Vote(ballot(7), Decree.Noop.INSTANCE)),
         new LogRecord.Voted(Long.MAX_VALUE, new Vote(highest, batch)),
         new LogRecord.Learnt(2, batch),
-        new LogRecord.Voted(6, new Vote(highest, TestRecords.flat(batch))),
-        new LogRecord.Learnt(7, TestRecords.flat(batch)),
         new LogRecord.Learnt(3, Decree.Noop.INSTANCE),
         new LogRecord.ChosenThrough(0),
         new LogRecord.ChosenThrough(Long.MAX_VALUE));
@@ -90,39 +88,42 @@ class RecordCodecTest {
     assertThat(bytes.hasRemaining()).isFalse();
   }
 
+  /** Earlier releases have written a batch command by command. */
+  private static ByteBuffer earlierVote() {
+    return ByteBuffer.wrap(
+        HexFormat.of()
+            .parseHex(
+                "00000045" // length
+                    + "02" // Voted
+                    + "0000000000000102" // slot
+                    + "0000000000000007"
+                    + "00000003" // ballot
+                    + "02" // CommandBatch
+                    + "0000018bcfe56800" // time of a quorum of clocks
+                    + "0000000000000000" // elapsed time
+                    + "00000001" // one command
+                    + "00000001"
+                    + "0000000000000004"
+                    + "0000000000000005" // its id
+                    + "00000003" // its payload
+                    + "726564"));
+  }
+
+  @Test
+  void readsTheDocumentedBytesOfSingleCommands() throws MalformedRecordException {
+    assertThat(RecordCodec.read(earlierVote()))
+        .isEqualTo(
+            new LogRecord.Voted(
+                258, new Vote(new Ballot(7, NodeId.of(3)), TestRecords.decree("red"))));
+  }
+
   /**
    * This format exists on the disks of users. If this test fails, increase the version and keep a
    * decoder for the old format.
    */
   @Test
-  void writesTheDocumentedBytes() {
-    LogRecord record =
-        new LogRecord.Voted(
-            258, new Vote(new Ballot(7, NodeId.of(3)), TestRecords.decree(Bytes.utf8("red"))));
-
-    String hex = HexFormat.of().formatHex(encoded(record).array());
-
-    assertThat(hex)
-        .isEqualTo(
-            "00000045" // length
-                + "02" // Voted
-                + "0000000000000102" // slot
-                + "0000000000000007"
-                + "00000003" // ballot
-                + "02" // CommandBatch
-                + "0000018bcfe56800" // time of a quorum of clocks
-                + "0000000000000000" // elapsed time
-                + "00000001" // one command
-                + "00000001"
-                + "0000000000000004"
-                + "0000000000000005" // its id
-                + "00000003" // its payload
-                + "726564");
-  }
-
-  @Test
   void writesTheDocumentedBytesOfAFlatBatch() {
-    LogRecord record = new LogRecord.Learnt(258, TestRecords.flat("red"));
+    LogRecord record = new LogRecord.Learnt(258, TestRecords.decree("red"));
 
     String hex = HexFormat.of().formatHex(encoded(record).array());
 
@@ -162,11 +163,9 @@ class RecordCodecTest {
 
   @Test
   void takesNoMoreMemoryThanThereAreBytesWhateverTheyClaim() {
-    ByteBuffer commands = encoded(new LogRecord.Learnt(1, TestRecords.decree("red")));
-    commands.putInt(4 + 1 + 8 + 1 + 16, Integer.MAX_VALUE);
-    ByteBuffer payload = encoded(new LogRecord.Learnt(1, TestRecords.decree("red")));
-    payload.putInt(4 + 1 + 8 + 1 + 16 + 4 + 20, Integer.MAX_VALUE);
-    ByteBuffer flat = encoded(new LogRecord.Learnt(1, TestRecords.flat("red")));
+    ByteBuffer commands = earlierVote().putInt(4 + 1 + 8 + 12 + 1 + 16, Integer.MAX_VALUE);
+    ByteBuffer payload = earlierVote().putInt(4 + 1 + 8 + 12 + 1 + 16 + 4 + 20, Integer.MAX_VALUE);
+    ByteBuffer flat = encoded(new LogRecord.Learnt(1, TestRecords.decree("red")));
     flat.putInt(4 + 1 + 8 + 1 + 16, Integer.MAX_VALUE);
 
     assertThatThrownBy(() -> RecordCodec.read(flat))

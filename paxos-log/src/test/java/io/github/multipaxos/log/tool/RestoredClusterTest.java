@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoredClusterTest {
 
   private static final Instant TAKEN = Instant.parse("2026-03-01T00:00:00Z");
-  private static final Versions LEVEL_11 = new Versions(11, 1);
   private static final long MICROS = 1_000_000;
 
   @TempDir private Path directory;
@@ -89,37 +88,36 @@ class RestoredClusterTest {
   @Test
   void continuesAboveEverySlotOfTheOldClusterEvenIfAClockIsWrong() {
     Instant now = TAKEN.plusSeconds(3600);
-    long slotNow = now.getEpochSecond() * MICROS;
+    long slotNow = now.getEpochSecond() * MICROS + (1L << 49);
 
-    assertThat(RestoredCluster.slotAfter(backup(7, new byte[0]), LEVEL_11, now)).isEqualTo(slotNow);
-    assertThat(RestoredCluster.slotAfter(backup(slotNow + 5, new byte[0]), LEVEL_11, now))
+    assertThat(RestoredCluster.slotAfter(backup(7, new byte[0]), now)).isEqualTo(slotNow);
+    assertThat(RestoredCluster.slotAfter(backup(slotNow + 5, new byte[0]), now))
         .isGreaterThan(slotNow + 24 * 3600 * MICROS);
   }
 
-  private static long firstTokenAfter(long backupSlot, Versions used, Instant clock) {
-    long slot = RestoredCluster.slotAfter(backup(backupSlot, new byte[0]), used, clock);
+  private static long firstTokenAfter(long backupSlot, Instant clock) {
+    long slot = RestoredCluster.slotAfter(backup(backupSlot, new byte[0]), clock);
     return new Tokens().next(new Moment(slot + 1, clock.toEpochMilli()));
   }
 
   @Test
-  void fromLevel12TokensRiseOverARestoreOnASlowClock() {
-    Versions used = new Versions(12, 1);
+  void tokensRiseOverARestoreOnASlowClock() {
     Instant ahead = TAKEN.plus(Duration.ofDays(365));
     long drawnAfterBackup = new Tokens().next(new Moment(8, ahead.toEpochMilli()));
 
     for (Instant clock : List.of(TAKEN.minusSeconds(600), Instant.EPOCH)) {
-      long restored = firstTokenAfter(7, used, clock);
+      long restored = firstTokenAfter(7, clock);
       assertThat(restored).isBetween(drawnAfterBackup + 1, 1L << 53);
-      assertThat(firstTokenAfter(restored, used, clock)).isGreaterThan(restored + 1_000_000_000);
+      assertThat(firstTokenAfter(restored, clock)).isGreaterThan(restored + 1_000_000_000);
     }
-    assertThat(firstTokenAfter(7, used, TAKEN.plusSeconds(1)))
-        .isEqualTo(firstTokenAfter(7, used, TAKEN) + 2 * MICROS); // the slot, and the clock
+    assertThat(firstTokenAfter(7, TAKEN.plusSeconds(1)))
+        .isEqualTo(firstTokenAfter(7, TAKEN) + 2 * MICROS); // the slot, and the clock
   }
 
   /** A recovery skips no slots, so only the clock keeps it from repeating the lost tokens. */
   @Test
   void tokensRiseOverARecoveryOfARestoredCluster() {
-    long slot = RestoredCluster.slotAfter(backup(7, new byte[0]), new Versions(12, 1), TAKEN);
+    long slot = RestoredCluster.slotAfter(backup(7, new byte[0]), TAKEN);
     Tokens lost = new Tokens();
     Tokens surviving = new Tokens();
     Moment kept = new Moment(slot + 1, TAKEN.toEpochMilli());
@@ -132,6 +130,6 @@ class RestoredClusterTest {
 
   @Test
   void belowThatLevelTokensFollowTheClockAsInTheLogsOfEarlierReleases() {
-    assertThat(firstTokenAfter(7, LEVEL_11, TAKEN)).isEqualTo(TAKEN.toEpochMilli() * 1000);
+    assertThat(firstTokenAfter(7, TAKEN)).isEqualTo(TAKEN.toEpochMilli() * 1000);
   }
 }

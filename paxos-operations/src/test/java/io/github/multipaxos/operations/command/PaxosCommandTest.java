@@ -30,7 +30,7 @@ class PaxosCommandTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
-  private final Total.Cluster cluster = Total.clusterAtFirstLevel(3);
+  private final Total.Cluster cluster = Total.unfinalizedCluster(3);
   private final Terminal terminal = new Terminal();
   private OperationsServer node;
 
@@ -82,7 +82,7 @@ class PaxosCommandTest {
         .as(terminal.err())
         .isZero();
     assertThat(terminal.out())
-        .isEqualTo("the members are [1, 2, 4], with level 1 and command version 1\n");
+        .isEqualTo("the members are [1, 2, 4], with level " + Versions.NEWEST_LEVEL + " and command version 1\n");
     assertThat(terminal.ask(node, "members")).isZero();
     assertThat(terminal.out())
         .startsWith("NODE  KIND     CONNECTION ")
@@ -174,7 +174,7 @@ class PaxosCommandTest {
         .isEqualTo(
             "the members are [1, 2, 3], with level "
                 + Versions.NEWEST_LEVEL
-                + " and command version 1\n");
+                + " and command version 2\n");
   }
 
   @ParameterizedTest

@@ -109,7 +109,7 @@ public final class Migrator implements SteppedTask {
     ClusterConfiguration members = node.status().members();
     int version = node.commandVersion();
     MigrationName due = migrations.due(version).orElse(null);
-    if (due == null || !members.versions().hasReleaseChecks() || isPaused(due, version)) {
+    if (due == null || isPaused(due, version)) {
       return rest(POLL_NANOS);
     } else if (!due.equals(present)) {
       if (present != null) {
@@ -224,11 +224,10 @@ public final class Migrator implements SteppedTask {
   public Optional<NodeWarning> warning() {
     int version = node.commandVersion();
     NodeStatus status = node.status();
-    boolean mayRun = status.members().versions().hasReleaseChecks();
     Optional<MigrationName> due = migrations.due(version);
-    boolean isLate = stall.hasLasted(mayRun && due.isPresent() && status.role() == Role.LEADER);
+    boolean isLate = stall.hasLasted(due.isPresent() && status.role() == Role.LEADER);
     String known = obstacle;
-    String why = known == null && mayRun && watch.lacksRoom() ? FULL : known;
+    String why = known == null && watch.lacksRoom() ? FULL : known;
     return due.flatMap(
         name -> {
           if (isPaused(name, version)) {

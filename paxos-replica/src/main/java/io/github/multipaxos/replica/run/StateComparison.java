@@ -234,7 +234,7 @@ public final class StateComparison<S> implements Sampler {
       Digest digest = none;
       try {
         digest = new Digest(slot, sample.digest(), sample.orderDigest());
-        warnings.onReadBack(sample.readBack(request.hasAnyText()));
+        warnings.onReadBack(sample.readBack());
         return digest;
       } catch (RuntimeException e) {
         return failed(e, digest); // replicas can still compare a state that no restore accepts

@@ -91,17 +91,18 @@ public final class LogFormats {
         records(),
         flatRecords(),
         segment(RecordCodec.OLDEST_VERSION, BATCH),
-        segment(RecordCodec.VERSION, FLAT_BATCH),
+        segment(RecordCodec.VERSION, FLAT_BATCH)
+            .example("all-flat", () -> writeSegment(FLAT_BATCH), it -> replays(it, FLAT_BATCH)).mayGrow(),
         snapshot(),
         snapshotWithFiles());
   }
 
-  /** Returns a batch that stays flat, with a run of one command and a run of two. */
+  /** Returns a batch with a run of one command and a run of two. */
   private static Decree flatBatch() {
     List<Command> commands = new ArrayList<>(COMMANDS);
     commands.add(new Command(new CommandId(NodeId.of(1), 12, (1L << 33) + 1), Bytes.utf8("next")));
     return new Decree.CommandBatch(
-        TIME_MILLIS, 250, CommandList.decode(CommandList.copyOf(commands).encoded(), true));
+        TIME_MILLIS, 250, commands);
   }
 
   private static Format identity() {
@@ -175,7 +176,8 @@ public final class LogFormats {
             new LogRecord.ChosenThrough(303),
             new LogRecord.Installed(304),
             new LogRecord.Compacted(305))
-        .value("Learnt-stop-sign", codec, new LogRecord.Learnt(306, stopSign(UPGRADED)));
+        .value("Learnt-stop-sign", codec, new LogRecord.Learnt(306, stopSign(UPGRADED)))
+        .onlyRead("Voted");
   }
 
   /** Format 3 has the records of format 2, and these. */
@@ -204,7 +206,7 @@ public final class LogFormats {
     int header = Format.number(SegmentHeader.class, "VERSION");
     SegmentHeader later = new SegmentHeader(OWNER, 7, SEGMENT_BYTES, BLOCK_BYTES, 9_216, 33);
     return new Format("segment", header, FrameHeader.VERSION, recordVersion)
-        .example(SEGMENT, () -> writeSegment(last), bytes -> replays(bytes, last))
+        .read(SEGMENT, bytes -> replays(bytes, last))
         .example(
             "later-header",
             () -> Codec.bytes().decode(later.encode()),

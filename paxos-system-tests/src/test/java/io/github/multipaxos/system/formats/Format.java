@@ -66,6 +66,14 @@ public final class Format {
     return this;
   }
 
+  /** Keeps only the readers of examples whose form an earlier release writes, and this one not. */
+  public Format onlyRead(String... examples) {
+    for (String example : examples) {
+      assertThat(writers.remove(example)).as("the example " + example).isNotNull();
+    }
+    return this;
+  }
+
   /** Adds an example that a codec writes and reads. */
   public <T> Format value(String example, Codec<T> codec, T value) {
     kinds.see(value);

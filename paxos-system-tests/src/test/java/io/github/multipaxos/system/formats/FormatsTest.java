@@ -108,7 +108,7 @@ class FormatsTest {
   void writesTheSameBytesUnderTheSameNumber(Format format) throws Exception {
     Map<String, byte[]> stored = storedOf(format);
     List<String> dropped =
-        stored.keySet().stream().filter(it -> !format.writers.containsKey(it)).toList();
+        stored.keySet().stream().filter(it -> !format.has(it)).toList();
     assertThat(dropped)
         .withFailMessage(
             "%s has lost the examples %s. %s%s", format, dropped, remedy(format), STEPS)

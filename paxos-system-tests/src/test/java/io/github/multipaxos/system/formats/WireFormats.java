@@ -184,7 +184,8 @@ final class WireFormats {
       format.value("Refusal-" + reason.name(), FRAMES, new Refusal(reason, "node 2 says “no”"));
     }
     messages().forEach((name, it) -> format.value(name, FRAMES, new Frame.MessageFrame(it)));
-    return format;
+    // These have commands one by one, as 6a99f207 sends its notes.
+    return format.onlyRead("Accept", "Decrees", "Decrees-flat", "Forward", "Promise", "Relayed");
   }
 
   private static Hello hello(int version) {
@@ -233,7 +234,7 @@ final class WireFormats {
             new CommandId(NodeId.of(4), 11, 500), List.of(pattern(3), pattern(130)));
     List<CommandRun> runs = new ArrayList<>(run.runs());
     runs.addAll(CommandList.copyOf(COMMANDS).runs());
-    CommandList flat = CommandList.join(runs, true);
+    CommandList flat = CommandList.join(runs);
     Decree batch = new Decree.CommandBatch(TIME_MILLIS, 250, flat);
     named.put("Accept-flat", new Message.Accept(BALLOT, 301, batch, 299));
     named.put("Promise-flat", promise(batch));

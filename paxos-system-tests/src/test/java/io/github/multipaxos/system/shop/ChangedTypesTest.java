@@ -430,31 +430,18 @@ class ChangedTypesTest {
   record Noted(@Nullable String note) {}
 
   @Test
-  void takesANullInACommandFromLevel7On() {
-    config.upgradeDelay(Duration.ZERO);
+  void takesANullInACommand() {
     found(Noted.class, STATE);
     propose(1, new Noted("fragile"));
-    assertThatThrownBy(() -> propose(1, new Noted(null)))
-        .hasMessageContaining("until the cluster is upgraded (level 7), cannot read");
-
-    cluster.node(1).changeMembers(to -> to.upgrade()).join();
-    cluster.advance(SETTLING);
 
     assertThat(propose(1, new Noted(null))).isEqualTo(2);
   }
 
   @Test
   @SuppressWarnings("NullOptional") // the null is the subject
-  void storesANullOfTheStateFromLevel7On() {
-    config.upgradeDelay(Duration.ZERO);
+  void storesANullOfTheState() {
     found(Command.class, new Shape<>(State.class, it -> new State(it, null), State::count));
     propose(1, new Cancel());
-    assertThatThrownBy(() -> cluster.node(1).snapshot().join())
-        .hasMessageContaining(
-            "State.note has a null, which cannot be stored until the cluster is upgraded (level 7)");
-
-    cluster.node(1).changeMembers(to -> to.upgrade()).join();
-    cluster.advance(SETTLING);
     cluster.node(1).snapshot().join();
     start(1, Command.class, STATE);
 

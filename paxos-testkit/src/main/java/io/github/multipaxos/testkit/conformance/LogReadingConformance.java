@@ -30,9 +30,6 @@ public interface LogReadingConformance extends LogFixture {
 
       List<Decree> read = log.read(1, decrees.size());
       assertEquals(decrees, read, "read must return the decrees as they were appended");
-      for (int i = 0; i < decrees.size(); i++) {
-        FlatForms.assertNotGained(decrees.get(i), read.get(i));
-      }
       assertEquals(
           decrees.subList(1, 3),
           log.read(2, 3),

@@ -70,7 +70,6 @@ final class SampleMessages {
     return messages;
   }
 
-  /** A transport may deliver these lists in either form, because both are equal. */
   private static void addFlatLists(List<Message> messages) {
     List<Command> commands =
         List.of(
@@ -80,7 +79,7 @@ final class SampleMessages {
             new Command(
                 new CommandId(NodeId.of(Integer.MAX_VALUE), HUGE, HUGE),
                 Bytes.wrap(new byte[] {-1, 0})));
-    CommandList flat = CommandList.decode(CommandList.copyOf(commands).encoded(), true);
+    CommandList flat = CommandList.decode(CommandList.copyOf(commands).encoded());
     Decree batch = new Decree.CommandBatch(HUGE, 250, flat);
     Message accept = new Message.Accept(HIGH, HUGE, batch, 1);
     messages.add(accept);

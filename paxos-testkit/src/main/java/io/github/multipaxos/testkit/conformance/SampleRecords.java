@@ -122,13 +122,13 @@ final class SampleRecords {
                 new Command(largest, Bytes.utf8("another run")))));
   }
 
-  /** Returns a batch whose list stays flat, and whose bytes are only a part of an array. */
+  /** Returns a batch whose bytes are only a part of an array. */
   private static Decree flat(List<Command> commands) {
     Bytes encoded = CommandList.copyOf(commands).encoded();
     ByteBuffer around = ByteBuffer.allocate(encoded.size() + 2).position(1);
     encoded.copyTo(around);
     return new Decree.CommandBatch(
-        HUGE, 7, CommandList.decode(Bytes.wrap(around.array(), 1, encoded.size()), true));
+        HUGE, 7, CommandList.decode(Bytes.wrap(around.array(), 1, encoded.size())));
   }
 
   /** Returns a configuration with members of every kind, and with extreme values. */

@@ -32,7 +32,6 @@ public interface TransportDeliveryConformance extends TransportFixture {
         assertTrue(
             messages.contains(each.message()),
             "a transport must not alter a message, but delivered " + each.message());
-        FlatForms.assertNotGained(messages.get(messages.indexOf(each.message())), each.message());
       }
     }
   }

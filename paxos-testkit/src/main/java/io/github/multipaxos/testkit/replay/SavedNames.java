@@ -73,12 +73,12 @@ public final class SavedNames {
 
   /** Returns whether the running code has exactly the saved types. */
   public boolean areEqual() {
-    return release.equals(running.names().in(saved.configuration()));
+    return release.equals(running.names());
   }
 
   /** Returns whether the running code has exactly the saved types of the state. */
   public boolean haveOneState() {
-    return release.state().equals(running.names().in(saved.configuration()).state());
+    return release.state().equals(running.names().state());
   }
 
   /** Returns the oldest command version that the saved release states, or 1. */

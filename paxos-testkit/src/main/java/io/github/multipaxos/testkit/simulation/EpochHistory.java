@@ -79,20 +79,6 @@ final class EpochHistory {
     }
   }
 
-  /**
-   * Checks invariant I24 for a record or a message with a flat list. Until level 4 is chosen, any
-   * node may go back to a release that cannot read it.
-   */
-  void requireFlatBatches(NodeId node, Object written) {
-    require(
-        latest().versions().hasFlatBatches(),
-        "I24",
-        "node %s writes a flat list in %s, but the cluster has level %s",
-        node,
-        written,
-        latest().versions().level());
-  }
-
   /** Records that a caller was told that its membership request will never take effect. */
   void onRejected(CommandId request) {
     rejected.add(request);

@@ -103,8 +103,8 @@ public enum Fault {
   MEMBERSHIP_CHANGE,
   /**
    * Nodes run different releases, and are restarted with newer and older ones. The cluster is
-   * upgraded a second after all members support more. Some logs and transports write flat lists
-   * command by command, as custom ones may.
+   * upgraded a second after all members support more. Half of these runs begin with the data of an
+   * earlier release of the library, whose level must be raised.
    */
   UPGRADE,
   /** Links carry few bytes per second, at least 20 kB. */

@@ -27,9 +27,6 @@ final class Releases {
   /** The share of newest releases among those that are drawn, so that most runs reach them. */
   private static final double NEW = 0.7;
 
-  /** The share of runs in which logs and transports may lose that a list stays flat. */
-  private static final double CUSTOM = 0.4;
-
   /** The share of runs that begin below the lowest level that is served. */
   private static final double OLD_DATA = 0.5;
 
@@ -41,10 +38,6 @@ final class Releases {
   private final RandomSource random;
   private final Coverage coverage;
   private final SortedMap<NodeId, Versions> running = new TreeMap<>();
-
-  // The nodes whose logs and transports write command by command, as bits of EpochHistory.bit.
-  private final long customLogs;
-  private final long customTransports;
 
   /**
    * Creates an instance without nodes.
@@ -63,9 +56,6 @@ final class Releases {
     this.coverage = coverage;
     this.faults = faults;
     this.random = random;
-    boolean hasCustom = faults.has(Fault.UPGRADE) && random.chance(CUSTOM);
-    this.customLogs = hasCustom ? random.nextLong() : 0;
-    this.customTransports = hasCustom ? random.nextLong() : 0;
   }
 
   /** Returns what the node's release supports. */
@@ -94,44 +84,6 @@ final class Releases {
         ? newest
         : Versions.supported(
             oldest.level(), (int) random.between(oldest.commands(), newest.commands()));
-  }
-
-  /**
-   * Returns whether the node's release can read a record. The first level has no configurations of
-   * upgraded clusters, whether they are chosen or not. The levels below 4 have no flat batches.
-   */
-  boolean canRead(NodeId node, LogRecord record) {
-    if (FlatLists.areIn(record)) {
-      return of(node).hasFlatBatches();
-    }
-    Decree decree = Noop.INSTANCE;
-    if (record instanceof Voted voted) {
-      decree = voted.vote().decree();
-    } else if (record instanceof Learnt learnt) {
-      decree = learnt.decree();
-    }
-    return of(node).level() > 1
-        || !(decree instanceof StopSign sign)
-        || sign.next().versions().equals(Versions.FIRST);
-  }
-
-  /** Returns records as the node's log keeps them. */
-  List<LogRecord> stored(NodeId node, List<LogRecord> records) {
-    if ((customLogs & EpochHistory.bit(node)) == 0
-        || records.stream().noneMatch(FlatLists::areIn)) {
-      return records;
-    }
-    coverage.mark("flat list stored command by command");
-    return records.stream().map(FlatLists::plain).toList();
-  }
-
-  /** Returns a message as the node's transport writes it. */
-  Message sent(NodeId node, Message message) {
-    if ((customTransports & EpochHistory.bit(node)) == 0 || !FlatLists.areIn(message)) {
-      return message;
-    }
-    coverage.mark("flat list sent command by command");
-    return FlatLists.plain(message);
   }
 
   /** Installs another release, newer or older, for the next start of the node. */

@@ -86,13 +86,6 @@ final class WatchedLog implements DurableLog {
     if (log.peers().isAdmitted()) {
       world.votingRights().onAdmitted(node);
     }
-    if (found.stream().anyMatch(record -> !world.releases().canRead(node, record))) {
-      log.close();
-      throw new StartRefusedException(
-          new Stop(
-              Stop.Kind.TOO_OLD,
-              "the log has a record of a cluster that has been upgraded to a later level"));
-    }
     found.forEach(replay);
     return identity;
   }
@@ -122,40 +115,23 @@ final class WatchedLog implements DurableLog {
 
   @Override
   public void append(List<LogRecord> records, Runnable whenDurable) {
-    log.append(world.releases().stored(node, records), watched(records, whenDurable));
+    log.append(records, watched(records, whenDurable));
   }
 
   @Override
   public void appendNow(List<LogRecord> records, Runnable whenDurable) {
-    log.appendNow(world.releases().stored(node, records), watched(records, whenDurable));
+    log.appendNow(records, watched(records, whenDurable));
   }
 
   private Runnable watched(List<LogRecord> records, Runnable whenDurable) {
     for (LogRecord record : records) {
       world.trace().add(node, record);
-      if (FlatLists.areIn(record)) {
-        world.guard(() -> checkFlat(record));
-      }
     }
     memory.onAppended(records);
     return () -> {
       world.guard(() -> memory.onDurable(records.size()));
       callbacks.accept(whenDurable);
     };
-  }
-
-  /**
-   * Checks invariant I24: the node will not have to read a flat list with a release that cannot.
-   */
-  private void checkFlat(LogRecord record) {
-    world.coverage().mark("flat list appended");
-    world.epochs().requireFlatBatches(node, record);
-    SimulationFailure.require(
-        world.releases().canRead(node, record),
-        "I24",
-        "node %s appends %s, whose flat list its release cannot read",
-        node,
-        record);
   }
 
   @Override

@@ -53,19 +53,8 @@ final class WatchedTransport extends ForwardingTransport {
     }
     world.trace().add(node, to, message);
     if (!world.linkFaults().isSelectedForLoss(to, message)) {
-      super.send(to, world.releases().sent(node, message));
+      super.send(to, message);
     }
-  }
-
-  /** Checks invariant I24: the node's release can decode what it receives. */
-  private void requireKnown(NodeId from, Message message) {
-    SimulationFailure.require(
-        world.releases().of(node).hasFlatBatches() || !FlatLists.areIn(message),
-        "I24",
-        "node %s receives %s from %s, whose flat list its release cannot read",
-        node,
-        message,
-        from);
   }
 
   private void onSend(NodeId to, Message message) {
@@ -77,9 +66,6 @@ final class WatchedTransport extends ForwardingTransport {
     world.votingRights().requireMaySay(node, message);
     memory.requireDurable(message);
     restores.onSend(message);
-    if (FlatLists.areIn(message)) {
-      world.epochs().requireFlatBatches(node, message);
-    }
     if (message instanceof Accept accept) {
       world.global().onAccept(node, accept.ballot(), accept.slot(), accept.decree());
       requireChosenThrough(accept.chosenThrough());
@@ -109,7 +95,6 @@ final class WatchedTransport extends ForwardingTransport {
 
   @Override
   public boolean receive(NodeId from, Message message) {
-    world.guard(() -> requireKnown(from, message));
     boolean hasRoom = super.receive(from, message);
     wake.run();
     return hasRoom;

@@ -119,15 +119,6 @@ enum BrokenLog {
                       .map(decree -> (Decree) Decree.Noop.INSTANCE)
                       .toList()),
       "readsEveryKindOfDecree"),
-  READS_EVERYTHING_FLAT(
-      (disk, log) ->
-          BrokenLogs.reading(
-              log,
-              (inner, firstSlot, throughSlot, maxBytes) ->
-                  inner.read(firstSlot, throughSlot, maxBytes).stream()
-                      .map(BrokenLogs::flat)
-                      .toList()),
-      "readsEveryKindOfDecree"),
   READS_NOTHING_TOO_LARGE(
       (disk, log) -> BrokenLogs.reading(log, BrokenLogs::nothingTooLarge),
       "readsOneDecreeThatExceedsMaxBytes"),

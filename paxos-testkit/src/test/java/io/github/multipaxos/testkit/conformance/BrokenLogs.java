@@ -351,15 +351,6 @@ final class BrokenLogs {
     }.proxy();
   }
 
-  static Decree flat(Decree decree) {
-    return decree instanceof Decree.CommandBatch batch
-        ? new Decree.CommandBatch(
-            batch.clockMillis(),
-            batch.elapsedMillis(),
-            CommandList.decode(batch.commandList().encoded(), true))
-        : decree;
-  }
-
   /** Does something to what is read. */
   interface Reading {
     List<Decree> of(DurableLog log, long firstSlot, long throughSlot, long maxBytes)

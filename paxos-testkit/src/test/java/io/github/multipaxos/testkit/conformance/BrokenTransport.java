@@ -9,8 +9,6 @@ import java.util.function.UnaryOperator;
 enum BrokenTransport {
   DELIVERS_AN_ALTERED_COPY(
       BrokenTransports::deliveringAnAlteredCopy, "deliversEveryKindOfMessageUnaltered"),
-  SENDS_EVERYTHING_FLAT(
-      BrokenTransports::sendingEverythingFlat, "deliversEveryKindOfMessageUnaltered"),
   LOSES_WHAT_IS_LARGE(BrokenTransports::losingWhatIsLarge, "deliversTheLargestCommand"),
   NAMES_ANOTHER_SENDER(BrokenTransports::namingAnother, "namesTheSenderOfEachMessage"),
   TELLS_EVERYBODY(BrokenTransports::tellingEverybody, "deliversOnlyToTheAddressedNode"),

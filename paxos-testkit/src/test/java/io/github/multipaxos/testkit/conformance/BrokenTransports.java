@@ -41,23 +41,6 @@ final class BrokenTransports {
     };
   }
 
-  static Transport sendingEverythingFlat(Transport transport) {
-    return new InterceptedTransport(transport) {
-      @Override
-      public void send(NodeId to, Message message) {
-        super.send(
-            to,
-            message instanceof Message.Accept accept
-                ? new Message.Accept(
-                    accept.ballot(),
-                    accept.slot(),
-                    BrokenLogs.flat(accept.decree()),
-                    accept.chosenThrough())
-                : message);
-      }
-    };
-  }
-
   static Transport losingWhatIsLarge(Transport transport) {
     return new InterceptedTransport(transport) {
       @Override

@@ -380,18 +380,12 @@ class ErasureTest {
   }
 
   @Test
-  void isRejectedWithoutAQuorumAndBelowLevelSeven() {
+  void isRejectedWithoutAQuorum() {
     var alone = new NotesCluster(3, 1).found();
     alone.nodes.isolate(1);
-    var early = withSetting(3, "upgrade-delay", "0").found();
 
     assertThatThrownBy(() -> alone.node(1).erase().join())
         .hasCauseInstanceOf(RejectedException.class);
-    assertThatThrownBy(() -> early.node(1).erase().join())
-        .cause()
-        .isInstanceOfSatisfying(
-            RejectedException.class,
-            it -> assertThat(it.code()).isEqualTo(ErrorCodes.LEVEL_TOO_LOW));
   }
 
   @Test

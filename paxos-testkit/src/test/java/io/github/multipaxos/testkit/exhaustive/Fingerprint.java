@@ -69,7 +69,7 @@ final class Fingerprint {
     } else if (object instanceof Bytes bytes) { // by content, whatever array it is a view of
       addArray(bytes.toArray());
     } else if (object instanceof CommandRun run) {
-      add(CommandList.join(List.of(run), false));
+      add(CommandList.join(List.of(run)));
     } else if (!object.getClass().isHidden()) { // a lambda has no state
       addOnce(object);
     }

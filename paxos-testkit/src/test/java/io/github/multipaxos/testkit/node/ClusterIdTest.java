@@ -54,14 +54,6 @@ class ClusterIdTest {
     return cluster.node(1).changeMembers(edit);
   }
 
-  private void restartAllWithIds() {
-    for (int id = 1; id <= 3; id++) {
-      cluster.kill(id);
-      cluster.wrapTransport(id, UnaryOperator.identity());
-      cluster.start(id);
-    }
-  }
-
   @Test
   void aNewClusterHasOneAtOnceEvenIfACommandComesFirst() {
     start(3, DELAY, UnaryOperator.identity());
@@ -132,42 +124,11 @@ class ClusterIdTest {
   }
 
   @Test
-  void aClusterWithACommandWaitsForTheDelay() {
-    start(3, DELAY, WithoutIds::new);
-    CompletableFuture<Long> write = cluster.node(1).propose(7L, SETTLED);
-    cluster.advance(SETTLED);
-    assertThat(write).isCompleted();
-
-    restartAllWithIds();
-    cluster.advance(SETTLED);
-    assertThat(idAt(1)).isZero();
-
-    cluster.advance(DELAY);
-    assertThat(idAt(1)).isNotZero();
-  }
-
-  @Test
-  void aClusterWithoutACommandDoesNotWaitAfterARestart() {
-    start(3, DELAY, WithoutIds::new);
-    cluster.advance(SETTLED);
-    assertThat(idAt(1)).isZero();
-
-    restartAllWithIds();
-    cluster.advance(SETTLED);
-
-    assertThat(idAt(1)).isNotZero();
-  }
-
-  @Test
-  void withoutADelayTheOperatorsUpgradeDrawsIt() {
+  void aNewClusterHasOneWithoutAutomaticUpgradesToo() {
     start(3, Duration.ZERO, UnaryOperator.identity());
-    cluster.advance(SETTLED);
-    assertThat(idAt(1)).isZero();
 
-    CompletableFuture<ClusterConfiguration> upgrade = change(MembershipEdit::upgrade);
     cluster.advance(SETTLED);
 
-    assertThat(upgrade).isCompleted();
-    assertThat(upgrade.join().clusterId()).isNotZero().isEqualTo(idAt(3));
+    assertThat(idAt(1)).isNotZero().isEqualTo(idAt(2)).isEqualTo(idAt(3));
   }
 }

@@ -5,6 +5,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.time.Duration;
@@ -23,6 +24,17 @@ class Echo implements Stateless<Long, Long> {
 
   static DrivenCluster<Long, Long> cluster(int size, PaxosConfig config) {
     return cluster(size, config, Echo::new);
+  }
+
+  /** Starts a cluster that has the first level, and no id, until it is asked to upgrade. */
+  static DrivenCluster<Long, Long> clusterWithoutId(int size) {
+    PaxosConfig config =
+        PaxosConfig.builder().tick(Duration.ofMillis(50)).upgradeDelay(Duration.ZERO).build();
+    DrivenCluster<Long, Long> cluster =
+        new DrivenCluster<>(
+            size, id -> PaxosNode.builder(new Echo(), Codec.longs()).config(config));
+    cluster.driver().serveAt(Levels.ALL);
+    return cluster.startAll();
   }
 
   /** Starts such a cluster with other state machines. */

@@ -37,7 +37,7 @@ class FarBehindTest {
 
   @BeforeEach
   void startWithoutAnId() {
-    cluster = Echo.cluster(3, PaxosConfig.builder().tick(TICK).upgradeDelay(Duration.ZERO).build());
+    cluster = Echo.clusterWithoutId(3);
     cluster.advance(SETTLED);
   }
 

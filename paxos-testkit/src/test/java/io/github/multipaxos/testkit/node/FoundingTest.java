@@ -138,7 +138,7 @@ class FoundingTest {
     prepare(3);
     greet();
     cluster.kill(3);
-    assertThat(versionsWhenReady(1)).isEqualTo(Versions.FIRST);
+    assertThat(versionsWhenReady(1)).isEqualTo(FOUNDED);
 
     cluster.start(3, release(1));
 
@@ -164,6 +164,7 @@ class FoundingTest {
 
   @Test
   void rejectsWhatTimesOutWhileItWaitsForADeadFounderAndThenServes() {
+    foundingVersion = 2;
     prepare(3);
     greet();
     cluster.kill(3);
@@ -190,6 +191,7 @@ class FoundingTest {
   /** Rule N13. */
   @Test
   void doesNotWaitForAFounderThatStillListens() {
+    foundingVersion = 2;
     prepare(3);
     cluster.wrapTransport(
         3,
@@ -202,13 +204,14 @@ class FoundingTest {
             });
     greet();
 
-    assertThat(versionsWhenReady(1)).isEqualTo(FOUNDED);
+    assertThat(versionsWhenReady(1).commands()).isEqualTo(2);
   }
 
   /** The last founder first answers the heartbeat after its listening, whenever that is due. */
   @ParameterizedTest
   @ValueSource(ints = {2480, 2500, 2520})
   void waitsForTheReportOfAFounderThatListensIfNoGreetingIsPassedOn(int redialMillis) {
+    foundingVersion = 2;
     prepare(3);
     for (int id = 1; id <= 3; id++) {
       cluster.wrapTransport(id, transport -> new NoGreetings(transport, redialMillis));
@@ -219,7 +222,7 @@ class FoundingTest {
 
     cluster.start(3);
 
-    assertThat(versionsWhenReady(1)).isEqualTo(FOUNDED);
+    assertThat(versionsWhenReady(1).commands()).isEqualTo(2);
   }
 
   /** Wraps the memory too, in which the handshake would leave the greetings for the node. */
@@ -249,15 +252,13 @@ class FoundingTest {
   }
 
   @Test
-  void holdsNothingWithoutAutomaticUpgrades() {
+  void takesOnlyTheLowestLevelWithoutAutomaticUpgrades() {
+    foundingVersion = 2;
     config = PaxosConfig.builder().upgradeDelay(Duration.ZERO).build();
     prepare(3);
     greet();
-    cluster.kill(3);
 
-    awaitFirstTerm();
-
-    assertThat(cluster.leader()).isPositive();
+    assertThat(versionsWhenReady(1)).isEqualTo(FOUNDED);
   }
 
   /** A task that saw its grant lapse would return, and not be run again in the same term. */

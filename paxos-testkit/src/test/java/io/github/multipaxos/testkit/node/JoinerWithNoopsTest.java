@@ -30,13 +30,11 @@ class JoinerWithNoopsTest {
 
   private static final Duration SETTLED = Duration.ofSeconds(10);
 
-  private static final PaxosConfig CONFIG =
-      PaxosConfig.builder().tick(Duration.ofMillis(50)).upgradeDelay(Duration.ZERO).build();
 
   private DrivenCluster<Long, Long> cluster;
 
   private void startWith(int noops) {
-    cluster = Echo.cluster(3, CONFIG);
+    cluster = Echo.clusterWithoutId(3);
     cluster.advance(SETTLED);
     for (int i = 1; i < noops; i++) {
       int leader = cluster.leader();

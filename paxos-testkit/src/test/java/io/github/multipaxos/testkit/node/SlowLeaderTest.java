@@ -468,7 +468,6 @@ class SlowLeaderTest {
     cluster.advance(ofSeconds(10));
 
     assertThat(sent).isNotEmpty();
-    assertThat(details(1).status().members().versions().hasBounds()).isTrue();
     assertThat(details(1).roundTrips()).hasSize(2);
   }
 

@@ -120,7 +120,7 @@ class SimulationTest {
 
     assertThat(marksOfSeeds(tier, faults))
         .contains("notice EntersEpoch", "older release refused", "fault UPGRADE")
-        .contains("flat list stored command by command", "flat list sent command by command");
+        .contains("old data raised");
   }
 
   /**

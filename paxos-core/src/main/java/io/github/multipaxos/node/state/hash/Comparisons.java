@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.protocol.epoch.HashPart;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableValues;
@@ -100,17 +101,16 @@ public final class Comparisons {
   /** Returns whether the state is hashed after the slot that has just ended. */
   public boolean isDue(long slot, Versions used, boolean isWanted) {
     return slot % StateHash.EVERY_SLOTS == 0
-        || ((isWanted || isNewSecond || slot == notedSlot) && used.hasStateChecks());
+        || ((isWanted || isNewSecond || slot == notedSlot) && LevelRules.of(used).hasStateChecks());
   }
 
   /** Takes the sample for a hash that is due. Returns false if that takes time, and must not. */
-  public boolean prepare(long slot, Versions used, boolean isWanted, boolean mayTakeTime) {
+  public boolean prepare(long slot, boolean isWanted, boolean mayTakeTime) {
     return sampler == null
         || sampler.prepare(
             new Sampler.Request(
                 mayTakeTime,
                 isWanted,
-                used.hasAnyText(),
                 it -> slot <= awaited.slot() && hashes.namesSample(awaited, it),
                 demandedSlot == slot ? slot : 0));
   }

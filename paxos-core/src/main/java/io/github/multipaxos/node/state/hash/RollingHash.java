@@ -4,6 +4,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.protocol.step.LevelRules;
 import java.util.zip.CRC32C;
 
 /**
@@ -49,7 +50,7 @@ public final class RollingHash {
    * the slot, and therefore the same on every replica.
    */
   public void add(long slot, Decree decree, Versions used) {
-    if (used.hasFlatBatches() && decree instanceof Decree.CommandBatch batch) {
+    if (LevelRules.of(used).hasFlatBatches() && decree instanceof Decree.CommandBatch batch) {
       add(slot);
       add(batch.clockMillis());
       add(batch.elapsedMillis());

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.protocol.epoch.OrderComparison;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.wrapper.CodecNames;
 import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.ResultTypes;
@@ -23,8 +24,6 @@ public final class StateHashes {
 
   /** Spreads slots over all versions, so that none looks like the next version of a release. */
   private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
-
-  private static final int SEPARATE_LEVEL = 14;
 
   private final int wholeVersion;
   private final int resultVersion;
@@ -58,11 +57,6 @@ public final class StateHashes {
     results = new AppliedResults(ResultHash.VERSION, wholeVersion, shape.hasQueue(), requests);
   }
 
-  /** Returns whether a changed table or request leaves the others comparable (rules RL4, RL5). */
-  public static boolean comparesSeparately(Versions used) {
-    return used.level() >= SEPARATE_LEVEL;
-  }
-
   public AppliedResults results() {
     return results;
   }
@@ -74,12 +68,13 @@ public final class StateHashes {
 
   /** Hashes the next results as a cluster with these versions does. */
   public void use(Versions used) {
-    hasOrderChecks = used.hasOrderChecks();
-    if (comparesSeparately(used) && results.knowsRequests()) {
+    LevelRules rules = LevelRules.of(used);
+    hasOrderChecks = rules.hasOrderChecks();
+    if (rules.comparesSeparately() && results.knowsRequests()) {
       results.use(ResultHash.BY_REQUEST_VERSION, 31 * resultDetails + resultVersion);
-    } else if (used.hasReleaseChecks()) {
+    } else if (rules.hasReleaseChecks()) {
       results.use(ResultHash.SPARSE_VERSION, 31 * resultDetails + resultVersion);
-    } else if (used.hasStateChecks()) {
+    } else if (rules.hasStateChecks()) {
       results.use(ResultHash.SPARSE_VERSION, resultVersion);
     } else {
       results.use(ResultHash.VERSION, wholeVersion + aliases);

@@ -3,6 +3,7 @@ package io.github.multipaxos.node.state.names;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.LevelRules;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -187,7 +188,7 @@ public final class MemberNames {
   private MemberNames with(SortedMap<NodeId, Entry> next, ClusterConfiguration members) {
     return new MemberNames(
         next,
-        members.versions().hasStateChecks()
+        LevelRules.of(members.versions()).hasStateChecks()
             ? history.with(next.values().stream().map(Entry::release).toList())
             : history);
   }

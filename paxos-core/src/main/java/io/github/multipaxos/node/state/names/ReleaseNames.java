@@ -25,11 +25,6 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
       "Then run 'paxos snapshot' twice on every member, with a command in between, which also clears"
           + " the log that a new member would fetch. After that, deploy this release again";
 
-  /** Returns what a cluster with these members may be told of the release. */
-  public ReleaseNames in(ClusterConfiguration members) {
-    return members.versions().hasStateChecks() ? this : new ReleaseNames(commands, Set.of());
-  }
-
   /**
    * Returns why a node must not announce this release, if it would keep the members from writing
    * what they write now (rule C7).
@@ -173,8 +168,7 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
         return Optional.empty(); // the first to speak may be the odd one
       }
       // An earlier release looks like one with a removal. Only the history tells them apart.
-      boolean mayBeEarlier =
-          isNewcomer || !members.versions().hasStateChecks() || known.hasHad(release);
+      boolean mayBeEarlier = isNewcomer || known.hasHad(release);
       Optional<String> refusal = Optional.empty();
       for (var member : all.entrySet()) {
         Set<String> other = part.apply(member.getValue());

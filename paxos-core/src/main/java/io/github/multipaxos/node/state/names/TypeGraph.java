@@ -278,30 +278,6 @@ public final class TypeGraph {
         .sum();
   }
 
-  /** Returns the names that the same types have in a release of the library without nulls. */
-  public static Set<String> withoutNulls(Set<String> names) {
-    return names.stream()
-        .filter(it -> !it.startsWith("nullable "))
-        .map(it -> it.startsWith("omitted ") ? it.replaceFirst("omitted", "required") : it)
-        .collect(Collectors.toSet());
-  }
-
-  /** Returns the names that the same types have in a release of the library with only aliases. */
-  public static Set<String> onlyAliases(Set<String> names) {
-    Set<String> earlier = new TreeSet<>(names);
-    for (String name : names) {
-      String[] alias = name.split(" ", 4);
-      if (name.startsWith(ALIAS) && alias.length == 4) {
-        earlier.removeIf(it -> isAbout(it.split(" ", 4), alias[1], alias[3]));
-      }
-    }
-    return earlier;
-  }
-
-  private static boolean isAbout(String[] fact, String type, String part) {
-    return fact.length == 4 && fact[1].equals(type) && fact[3].equals(part);
-  }
-
   private Composite declare(String label) {
     return types.computeIfAbsent(label, Composite::new);
   }

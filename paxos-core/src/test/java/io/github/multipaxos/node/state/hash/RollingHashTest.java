@@ -75,7 +75,7 @@ class RollingHashTest {
   void dependsOnTheLevelAndNotOnHowABatchHasTravelled() {
     CommandList commands = CommandList.copyOf(List.of(RED, BLUE));
     Decree rebuilt = new CommandBatch(9, 0, commands);
-    Decree flat = new CommandBatch(9, 0, CommandList.decode(commands.encoded(), true));
+    Decree flat = new CommandBatch(9, 0, CommandList.decode(commands.encoded()));
     long before = over(rebuilt);
     assertThat(over(flat)).isEqualTo(before);
 

@@ -166,7 +166,7 @@ final class RestoreCommand implements Callable<Integer> {
       throws IOException {
     RestoredCluster history =
         new RestoredCluster(
-            path, RestoredCluster.slotAfter(path, backup, Instant.now()), this::progress);
+            path, RestoredCluster.slotAfter(backup, Instant.now()), this::progress);
     return new NewHost.Part(
         group,
         backup.cluster(),

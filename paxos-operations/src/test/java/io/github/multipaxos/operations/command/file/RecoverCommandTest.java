@@ -1,7 +1,6 @@
 package io.github.multipaxos.operations.command.file;
 
 import static io.github.multipaxos.log.fixture.TestRecords.decree;
-import static io.github.multipaxos.log.fixture.TestRecords.flat;
 import static io.github.multipaxos.log.fixture.TestRecords.learnt;
 import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -509,7 +508,7 @@ class RecoverCommandTest {
   }
 
   @Test
-  void keepsTheFlatBatchesOfAnUpgradedCluster() throws IOException {
+  void keepsTheLevelOfAnUpgradedCluster() throws IOException {
     ClusterConfiguration upgraded =
         ClusterConfiguration.first(VOTERS).completed(node -> 1).withVersions(new Versions(4, 1));
     StopSign sign = new StopSign(upgraded, NodeId.of(1));
@@ -517,9 +516,9 @@ class RecoverCommandTest {
         survivor(
             2,
             new LogRecord.Learnt(1, sign),
-            new LogRecord.Learnt(2, flat("two")),
+            new LogRecord.Learnt(2, decree("two")),
             new LogRecord.ChosenThrough(2),
-            new LogRecord.Voted(3, new Vote(Ballot.lowestOf(1), flat("three"))));
+            new LogRecord.Voted(3, new Vote(Ballot.lowestOf(1), decree("three"))));
     List<Decree> decrees = new ArrayList<>();
 
     assertThat(write(directory.resolve("new"), left)).as("%s", err).isZero();
@@ -527,20 +526,6 @@ class RecoverCommandTest {
     RecoveredState state = open(directory.resolve("new"), decrees);
     assertThat(state.configuration().orElseThrow().versions().level()).isEqualTo(4);
     assertThat(decrees).containsExactly(sign, decree("two"), decree("three"));
-    assertThat(decrees).map(TestRecords::staysFlat).containsExactly(false, true, true);
-  }
-
-  /** The survivor has a vote of the upgraded cluster, but not the stop sign of the upgrade. */
-  @Test
-  void writesNoFlatBatchForAClusterBelowLevel4() throws IOException {
-    Path left = survivor(2, new LogRecord.Voted(1, new Vote(Ballot.lowestOf(1), flat("one"))));
-    List<Decree> decrees = new ArrayList<>();
-
-    assertThat(write(directory.resolve("new"), left)).as("%s", err).isZero();
-
-    RecoveredState state = open(directory.resolve("new"), decrees);
-    assertThat(state.configuration().orElseThrow().versions().level()).isEqualTo(3);
-    assertThat(decrees).containsExactly(decree("one")).noneMatch(TestRecords::staysFlat);
   }
 
   /** Unconfirmed directories prove nothing by what they lack, but their votes were cast. */

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.simulation.engine;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.host.BuilderAccess;
@@ -56,6 +57,7 @@ public final class Driver implements Executor, TimeSource {
   private final TaskThreads taskThreads = new TaskThreads();
   private final Queue<Runnable> fromOtherThreads = new ConcurrentLinkedQueue<>();
   private volatile Thread owner = Thread.currentThread();
+  private Levels levels = Levels.OWN;
   private long wallShiftMillis;
 
   /** Creates a driver at time 0. */
@@ -110,8 +112,14 @@ public final class Driver implements Executor, TimeSource {
   public DrivenNode place(PaxosNode.Builder<?, ?> builder) {
     owner = Thread.currentThread();
     DrivenNode process = new DrivenNode(this);
+    process.serveAt(levels);
     BuilderAccess.setLauncher(builder, process::launch);
     return process;
+  }
+
+  /** Lets the nodes that are placed from now on stand in for another release. */
+  public void serveAt(Levels others) {
+    levels = others;
   }
 
   /**

@@ -100,7 +100,6 @@ final class CommonFrames {
       numbers[SLOT] = m.through();
     } else if (message instanceof Message.Accept m
         && m.decree() instanceof Decree.CommandBatch batch
-        && batch.commandList().staysFlat()
         && batch.commandList().encoded().size() <= MAX_BATCH_BYTES) {
       tags = ACCEPT;
       ballot = m.ballot();
@@ -230,7 +229,7 @@ final class CommonFrames {
     long chosen = numbers[CHOSEN_THROUGH];
     int end = body.length - bytesOf(ACCEPT[CHOSEN_THROUGH], chosen);
     int size = (int) numbers[COMMANDS];
-    CommandList commands = CommandList.decode(Bytes.wrap(body, end - size, size), true);
+    CommandList commands = CommandList.decode(Bytes.wrap(body, end - size, size));
     if (commands.isEmpty()) {
       return null;
     }

@@ -418,7 +418,7 @@ final class FromProtobuf {
       throw new MalformedFrameException("a message with both single commands and a flat list");
     }
     // Decoding creates objects only for runs, and a run takes more bytes than a part is allowed.
-    CommandList list = CommandList.decode(ByteStrings.unwrap(flat), true);
+    CommandList list = CommandList.decode(ByteStrings.unwrap(flat));
     parts.count(list.size());
     return list;
   }

@@ -203,11 +203,9 @@ final class ToProtobuf {
   }
 
   private static Wire.Forward.Builder forward(Forward m) {
-    Wire.Forward.Builder to = Wire.Forward.newBuilder().setBallot(ballot(m.ballot()));
-    CommandList list = m.commandList();
-    return list.staysFlat()
-        ? to.setFlatCommands(ByteStrings.wrap(list.encoded()))
-        : to.addAllCommands(commands(list));
+    return Wire.Forward.newBuilder()
+        .setBallot(ballot(m.ballot()))
+        .setFlatCommands(ByteStrings.wrap(m.commandList().encoded()));
   }
 
   private static Wire.Heartbeat.Builder heartbeat(Message.Heartbeat m) {
@@ -332,28 +330,10 @@ final class ToProtobuf {
   }
 
   private static Wire.CommandBatch.Builder batch(Decree.CommandBatch batch) {
-    Wire.CommandBatch.Builder to =
-        Wire.CommandBatch.newBuilder()
-            .setClockMillis(batch.clockMillis())
-            .setElapsedMillis(batch.elapsedMillis());
-    CommandList list = batch.commandList();
-    return list.staysFlat()
-        ? to.setFlatCommands(ByteStrings.wrap(list.encoded()))
-        : to.addAllCommands(commands(list));
-  }
-
-  private static List<Wire.Command> commands(CommandList list) {
-    List<Wire.Command> commands = new ArrayList<>(list.size());
-    for (Command command : list) {
-      commands.add(
-          Wire.Command.newBuilder()
-              .setOrigin(command.id().origin().value())
-              .setBoot(command.id().boot())
-              .setSequence(command.id().sequence())
-              .setPayload(ByteStrings.wrap(command.payload()))
-              .build());
-    }
-    return commands;
+    return Wire.CommandBatch.newBuilder()
+        .setClockMillis(batch.clockMillis())
+        .setElapsedMillis(batch.elapsedMillis())
+        .setFlatCommands(ByteStrings.wrap(batch.commandList().encoded()));
   }
 
   private static Wire.CommandId.Builder id(CommandId id) {

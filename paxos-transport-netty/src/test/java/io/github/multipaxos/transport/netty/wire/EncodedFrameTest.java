@@ -16,13 +16,12 @@ import org.junit.jupiter.api.Test;
 class EncodedFrameTest {
 
   @Test
-  void writesAListFlatOnlyIfItStaysFlat() throws Exception {
-    for (boolean isFlat : new boolean[] {false, true}) {
-      CommandList list = TestFrames.commands(3, 5, isFlat);
+  void writesAListInItsFlatForm() throws Exception {
+      CommandList list = TestFrames.commands(3, 5);
       Decree batch = new Decree.CommandBatch(1, 0, list);
       Message accept = new Message.Accept(Ballot.NONE, 1, batch, 0);
       Message forward = new Forward(Ballot.NONE, list);
-      byte[] flat = isFlat ? list.encoded().toArray() : new byte[0];
+      byte[] flat = list.encoded().toArray();
 
       Wire.CommandBatch inAccept =
           Wire.Frame.parseFrom(TestFrames.body(accept)).getAccept().getDecree().getBatch();
@@ -30,9 +29,8 @@ class EncodedFrameTest {
 
       assertThat(inAccept.getFlatCommands().toByteArray()).isEqualTo(flat);
       assertThat(inForward.getFlatCommands().toByteArray()).isEqualTo(flat);
-      assertThat(inAccept.getCommandsCount()).isEqualTo(isFlat ? 0 : 3);
-      assertThat(inForward.getCommandsCount()).isEqualTo(isFlat ? 0 : 3);
-    }
+      assertThat(inAccept.getCommandsCount()).isZero();
+      assertThat(inForward.getCommandsCount()).isZero();
   }
 
   @Test
@@ -48,7 +46,7 @@ class EncodedFrameTest {
   /** So that it exceeds every limit, and is not taken for a small one. */
   @Test
   void isAsLargeAsCanBeIfItIsLargerThanThat() {
-    Decree large = new Decree.CommandBatch(1, 0, TestFrames.commands(1, 1 << 24, true));
+    Decree large = new Decree.CommandBatch(1, 0, TestFrames.commands(1, 1 << 24));
     for (int decrees : new int[] {128, 256, 300}) { // 2 GiB, 4 GiB and more
       List<Decree> many = Collections.nCopies(decrees, large);
 

@@ -114,7 +114,7 @@ class FrameDecoderTest {
         UnknownFieldSet.newBuilder()
             .addField(99, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
             .build();
-    ByteString flatList = ByteStrings.wrap(TestFrames.commands(2, 5, true).encoded());
+    ByteString flatList = ByteStrings.wrap(TestFrames.commands(2, 5).encoded());
     Wire.Command command = Wire.Command.getDefaultInstance();
     return Stream.of(
         new Object[] {Wire.Frame.getDefaultInstance(), "unknown kind"},

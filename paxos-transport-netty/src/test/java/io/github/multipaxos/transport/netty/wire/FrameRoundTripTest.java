@@ -100,7 +100,7 @@ class FrameRoundTripTest {
   @Test
   void doesNotCopyPayloadsOutOfTheBody() throws Exception {
     Command command = new Command(new CommandId(NodeId.of(1), 1, 1), Bytes.utf8("before"));
-    CommandList flat = CommandList.decode(CommandList.copyOf(List.of(command)).encoded(), true);
+    CommandList flat = CommandList.decode(CommandList.copyOf(List.of(command)).encoded());
     Frame frame = new Frame.MessageFrame(new Forward(BALLOT, flat));
     byte[] body =
         new FrameReader(MAX_BYTES).read(ByteBuffer.wrap(EncodedFrame.of(frame).toArray()));
@@ -110,7 +110,6 @@ class FrameRoundTripTest {
 
     Bytes payload = ((Forward) decoded.message()).commands().get(0).payload();
     assertThat(payload.toUtf8()).isEqualTo("xxxxxx");
-    assertThat(((Forward) decoded.message()).commandList().staysFlat()).isTrue();
   }
 
   @Test

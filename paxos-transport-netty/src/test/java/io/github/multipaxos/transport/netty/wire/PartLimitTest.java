@@ -91,19 +91,18 @@ class PartLimitTest {
     isRefused(repeat(within(path, element), MAX_PARTS + 1).toByteArray()); // protobuf merges these
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void acceptsAsManyCommandsAsAreAllowedAndNoMore(boolean isFlat) throws Exception {
-    Message most = new Forward(BALLOT, TestFrames.commands(MAX_PARTS, 0, isFlat));
+  @Test
+  void acceptsAsManyCommandsAsAreAllowedAndNoMore() throws Exception {
+    Message most = new Forward(BALLOT, TestFrames.commands(MAX_PARTS, 0));
 
     assertThat(decoder.decode(body(most))).isEqualTo(new Frame.MessageFrame(most));
-    isRefused(body(new Forward(BALLOT, TestFrames.commands(MAX_PARTS + 1, 0, isFlat))));
+    isRefused(body(new Forward(BALLOT, TestFrames.commands(MAX_PARTS + 1, 0))));
   }
 
   @Test
   void countsThePartsOfAllDecreesTogether() throws Exception {
-    Decree flat = new Decree.CommandBatch(1, 0, TestFrames.commands(31, 0, true));
-    Decree single = new Decree.CommandBatch(1, 0, TestFrames.commands(31, 0, false));
+    Decree flat = new Decree.CommandBatch(1, 0, TestFrames.commands(31, 0));
+    Decree single = new Decree.CommandBatch(1, 0, TestFrames.commands(31, 0));
     Message most = new Decrees(1, List.of(flat, single), 0);
 
     assertThat(decoder.decode(body(most))).isEqualTo(new Frame.MessageFrame(most));

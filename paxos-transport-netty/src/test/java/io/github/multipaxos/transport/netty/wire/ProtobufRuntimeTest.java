@@ -68,7 +68,7 @@ class ProtobufRuntimeTest {
   }
 
   private static List<Message> largeMessages() {
-    CommandList commands = TestFrames.commands(LARGE / 128, 128, true);
+    CommandList commands = TestFrames.commands(LARGE / 128, 128);
     Decree batch = new Decree.CommandBatch(1, 0, commands);
     Message accept = new Message.Accept(BALLOT, 5, batch, 4);
     return List.of(
@@ -84,7 +84,7 @@ class ProtobufRuntimeTest {
   @Test
   void encodesBatchesStraightIntoTheBuffer() throws Exception {
     List<Message> messages = new ArrayList<>(largeMessages());
-    messages.add(new Forward(BALLOT, TestFrames.commands(2, LARGE / 2, false)));
+    messages.add(new Forward(BALLOT, TestFrames.commands(2, LARGE / 2)));
     for (ByteBuffer buffer :
         List.of(ByteBuffer.allocateDirect(2 * LARGE), ByteBuffer.allocate(2 * LARGE))) {
       for (Message message : messages) {

@@ -74,7 +74,7 @@ public final class RandomMessages {
             number(),
             new StateHash(slot(), number(), random.nextLong()),
             number()),
-        new Forward(ballot(), inEitherForm(some(this::command))),
+        new Forward(ballot(), some(this::command)),
         new Refused(ballot(), some(this::id), reason()),
         new ReadIndexRequest(number(), number(), true),
         new ReadIndexResponse(number(), number(), slot(), true),
@@ -177,13 +177,7 @@ public final class RandomMessages {
     }
     List<Command> commands = new ArrayList<>(some(this::command));
     commands.add(command());
-    return new Decree.CommandBatch(number(), number(), inEitherForm(commands));
-  }
-
-  private List<Command> inEitherForm(List<Command> commands) {
-    return random.nextBoolean()
-        ? commands
-        : CommandList.decode(CommandList.copyOf(commands).encoded(), true);
+    return new Decree.CommandBatch(number(), number(), commands);
   }
 
   private SortedMap<Long, Vote> votes() {

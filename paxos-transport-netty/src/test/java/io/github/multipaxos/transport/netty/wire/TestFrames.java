@@ -19,11 +19,9 @@ final class TestFrames {
     return Arrays.copyOfRange(frame, FrameReader.HEADER_BYTES, frame.length);
   }
 
-  static CommandList commands(int count, int payloadBytes, boolean isFlat) {
+  static CommandList commands(int count, int payloadBytes) {
     CommandId first = new CommandId(NodeId.of(1), 1, 1);
-    CommandList list =
-        CommandList.numbered(first, Collections.nCopies(count, new byte[payloadBytes]));
-    return CommandList.join(list.runs(), isFlat);
+    return CommandList.numbered(first, Collections.nCopies(count, new byte[payloadBytes]));
   }
 
   /** Returns a field that contains a message or bytes. */

@@ -1,0 +1,152 @@
+package io.github.multipaxos.testkit.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Levels;
+import io.github.multipaxos.protocol.step.LevelRules;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
+import io.github.multipaxos.testkit.simulation.engine.Driver;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rule M12: what callers see of a cluster whose level is no longer served. */
+class OldDataTest {
+  private static final Duration SETTLED = Duration.ofSeconds(10);
+  private static final Versions RAISED = new Versions(LevelRules.SERVED, 1);
+
+  private final PaxosConfig config = PaxosConfig.builder().upgradeDelay(Duration.ZERO).build();
+  private final DrivenCluster<Long, Long> cluster =
+      new DrivenCluster<>(
+          3, id -> PaxosNode.builder(new SecondRelease(), Codec.longs()).config(config));
+  private final Driver driver = cluster.driver();
+
+  private static final class SecondRelease extends Echo {
+    @Override
+    public int newestCommandVersion() {
+      return 2;
+    }
+  }
+
+  private void writeAt(Levels levels) {
+    driver.serveAt(levels);
+    cluster.startAll();
+    driver.await(cluster.node(1).propose(1L, SETTLED));
+    driver.advance(SETTLED);
+  }
+
+  private void restart(int id, Levels levels) {
+    cluster.kill(id);
+    driver.serveAt(levels);
+    cluster.start(id);
+  }
+
+  private ClusterConfiguration members(int id) {
+    return cluster.node(id).status().members();
+  }
+
+  private NodeHealth health(int id) {
+    return cluster.node(id).details().health();
+  }
+
+  /** Returns a member of this release that follows a leader which serves at the first level. */
+  private int upgradeAFollower() {
+    writeAt(Levels.ALL);
+    int follower = cluster.leader() % 3 + 1;
+    restart(follower, Levels.OWN);
+    driver.advance(SETTLED);
+    return follower;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 6, 13})
+  void aQuorumRaisesTheLevelWithOneStopSignAndAShortLogFollows(int level) {
+    writeAt(Levels.upTo(level));
+    cluster.kill(3);
+    driver.advance(SETTLED);
+    driver.await(cluster.node(1).propose(2L, SETTLED));
+    ClusterConfiguration before = members(1);
+    cluster.kill(2);
+
+    restart(1, Levels.OWN);
+    restart(3, Levels.OWN);
+
+    assertThat(driver.await(cluster.node(3).propose(3L, SETTLED))).isEqualTo(3);
+    assertThat(members(3).versions()).isEqualTo(RAISED);
+    assertThat(members(3).epoch()).isEqualTo(before.epoch() + 1);
+    assertThat(members(3).members()).isEqualTo(before.members());
+    restart(2, Levels.OWN);
+    driver.await(cluster.node(2).whenReady());
+    assertThat(members(2)).isEqualTo(members(3));
+  }
+
+  @Test
+  void aSnapshotWaitsUntilTheLevelIsRaised() {
+    writeAt(Levels.upTo(9));
+    cluster.kill(2);
+    cluster.kill(3);
+    restart(1, Levels.OWN);
+
+    CompletableFuture<Long> snapshot = cluster.node(1).snapshot();
+    driver.advance(Duration.ofSeconds(3));
+    assertThat(snapshot).isNotDone();
+    long lastOldSlot = cluster.node(1).status().chosenSlot();
+    restart(2, Levels.OWN);
+
+    assertThat(driver.await(snapshot)).isGreaterThan(lastOldSlot);
+  }
+
+  @Test
+  void aMemberUnderAnEarlierLeaderVotesAndNamesTheCommandThatMakesItReady() {
+    int upgraded = upgradeAFollower();
+    int leader = upgraded == 1 ? 3 : upgraded - 1;
+    cluster.kill(upgraded % 3 + 1);
+
+    assertThat(driver.await(cluster.node(leader).propose(2L))).isEqualTo(2);
+    assertThat(health(upgraded).isLive()).isTrue();
+    assertThat(health(upgraded).isReady()).isFalse();
+    assertThat(health(upgraded).reasons())
+        .singleElement()
+        .asString()
+        .contains("node " + leader + " leads with an earlier release", "'paxos members upgrade'");
+    assertThatThrownBy(() -> driver.await(cluster.node(upgraded).propose(3L)))
+        .hasCauseInstanceOf(RejectedException.class);
+  }
+
+  @Test
+  void thatMemberPassesTheRequestForTheUpgradeOnAndCanBeRolledBack() {
+    int upgraded = upgradeAFollower();
+
+    driver.await(cluster.node(upgraded).changeMembers(MembershipEdit::upgrade));
+
+    driver.await(cluster.node(upgraded).whenReady());
+    assertThat(members(upgraded).versions()).isEqualTo(RAISED);
+    assertThat(health(upgraded).reasons()).isEmpty();
+    restart(upgraded, Levels.ALL);
+    assertThat(driver.await(cluster.node(upgraded).propose(2L, SETTLED))).isEqualTo(2);
+  }
+
+  @Test
+  void thatMemberRaisesTheLevelWhenItLeads() {
+    int upgraded = upgradeAFollower();
+    int leader = upgraded == 1 ? 3 : upgraded - 1;
+
+    CompletableFuture<Void> transfer = cluster.node(leader).transferLeadership(NodeId.of(upgraded));
+
+    driver.await(transfer);
+    driver.await(cluster.node(upgraded).whenReady());
+    assertThat(members(leader).versions()).isEqualTo(RAISED);
+  }
+}
