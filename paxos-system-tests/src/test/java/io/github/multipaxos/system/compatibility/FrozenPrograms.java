@@ -30,25 +30,24 @@ public final class FrozenPrograms {
     this.classes = classes;
   }
 
-  /** Returns the source file of a program. */
-  public static Path sourceOf(String release, String program) {
-    return RecordedLines.ROOT.resolve(release).resolve("programs").resolve(program + ".java");
+  /** Returns the source file of a program, such as {@code writers/shop/StoredShop}. */
+  public static Path sourceOf(String program) {
+    return Path.of("src/test/resources", program + ".java");
   }
 
   /**
-   * Compiles some programs of a release, and the classes that they use, into a directory. A name
-   * such as {@code shop/StoredShop} means a program that has a directory for its own classes.
+   * Compiles some programs into a directory, with the classes that they use. Those are in the
+   * directory of a program, or in the one above it.
    */
-  public static FrozenPrograms compile(
-      String release, String classPath, Path classes, String... programs) {
+  public static FrozenPrograms compile(String classPath, Path classes, String... programs) {
     Set<String> sources = new LinkedHashSet<>();
     List<String> arguments = new ArrayList<>();
     for (String program : programs) {
-      Path source = sourceOf(release, program);
+      Path source = sourceOf(program);
       arguments.add(source.toString());
       sources.add(source.getParent().toString());
+      sources.add(source.getParent().getParent().toString());
     }
-    sources.add(sourceOf(release, "Check").getParent().toString());
     arguments.addAll(List.of("-classpath", classPath));
     arguments.addAll(List.of("-sourcepath", String.join(File.pathSeparator, sources)));
     return compile(arguments, classes);

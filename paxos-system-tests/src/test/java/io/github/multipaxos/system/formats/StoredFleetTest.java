@@ -49,7 +49,7 @@ class StoredFleetTest {
     Sample.at("e21705e9/directories/fleet.zip").unpackInto(directory);
     String classPath = System.getProperty("java.class.path");
     loader =
-        FrozenPrograms.compile("e21705e9", classPath, classes, "lending/Lending").onThisRelease();
+        FrozenPrograms.compile(classPath, classes, "writers/lending/Lending").onThisRelease();
   }
 
   @AfterEach

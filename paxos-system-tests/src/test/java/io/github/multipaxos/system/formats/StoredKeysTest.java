@@ -28,7 +28,7 @@ class StoredKeysTest {
   static void compile(@TempDir Path classes) throws IOException {
     String classPath = System.getProperty("java.class.path");
     loader =
-        FrozenPrograms.compile("8ac17231", classPath, classes, "keys/StoredBank").onThisRelease();
+        FrozenPrograms.compile(classPath, classes, "writers/keys/StoredBank").onThisRelease();
   }
 
   @AfterAll

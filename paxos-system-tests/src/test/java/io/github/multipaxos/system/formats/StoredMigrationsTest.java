@@ -30,7 +30,7 @@ class StoredMigrationsTest {
   static void compile(@TempDir Path classes) throws IOException {
     String classPath = System.getProperty("java.class.path");
     loader =
-        FrozenPrograms.compile("a7acbd5f", classPath, classes, "shop/StoredShop").onThisRelease();
+        FrozenPrograms.compile(classPath, classes, "writers/shop/StoredShop").onThisRelease();
   }
 
   @AfterAll

@@ -13,11 +13,11 @@ class StoredReleaseTest {
   void acceptsTheNextReleaseAndRefusesAChangedMigration(@TempDir Path classes, @TempDir Path data)
       throws Exception {
     String classPath = System.getProperty("java.class.path");
-    Path sources = FrozenPrograms.sourceOf("a7acbd5f", "shop/NextRelease").getParent();
+    Path sources = FrozenPrograms.sourceOf("writers/shop/NextRelease").getParent();
     Object arguments = new String[] {data.toString(), "", sources.toString()};
 
     try (URLClassLoader loader =
-        FrozenPrograms.compile("a7acbd5f", classPath, classes, "shop/NextRelease")
+        FrozenPrograms.compile(classPath, classes, "writers/shop/NextRelease")
             .onThisRelease()) {
       loader.loadClass("NextRelease").getMethod("main", String[].class).invoke(null, arguments);
     }

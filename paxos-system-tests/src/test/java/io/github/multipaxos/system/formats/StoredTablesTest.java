@@ -27,7 +27,7 @@ class StoredTablesTest {
   static void compile(@TempDir Path classes) throws IOException {
     String classPath = System.getProperty("java.class.path");
     loader =
-        FrozenPrograms.compile("414d053a", classPath, classes, "holds/StoredBank").onThisRelease();
+        FrozenPrograms.compile(classPath, classes, "writers/holds/StoredBank").onThisRelease();
   }
 
   @AfterAll

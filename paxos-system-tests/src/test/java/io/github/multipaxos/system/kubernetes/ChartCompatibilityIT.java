@@ -20,7 +20,7 @@ class ChartCompatibilityIT extends OnControlPlane {
   /** Renders with a control plane, because the chart creates no secrets without one. */
   @ParameterizedTest
   @MethodSource("io.github.multipaxos.system.kubernetes.FrozenValues#files")
-  void givesTheValuesOfEarlierReleasesTheirEffects(Path values) throws IOException {
+  void givesTheValuesTheirEffects(Path values) throws IOException {
     String output =
         release
             .run(
@@ -43,7 +43,7 @@ class ChartCompatibilityIT extends OnControlPlane {
   @ValueSource(strings = {"--reuse-values", "--reset-then-reuse-values", "--server-side=false"})
   void upgradesAnInstallationOfAnEarlierChart(String option) throws IOException {
     release.addMachines(5);
-    release.installFrom("e21705e9", "image=hollow:1,replicas=5").orFail();
+    release.installFrom("6a99f207", "image=hollow:1,replicas=5").orFail();
     release.awaitPods(5);
     List<Integer> secrets = hashesOfSecrets();
 

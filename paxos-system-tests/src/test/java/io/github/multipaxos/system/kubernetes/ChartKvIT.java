@@ -40,7 +40,7 @@ class ChartKvIT extends Procedures {
   @Test
   void keepsItsKeysThroughAnUpgradeFromAnEarlierChart() throws Exception {
     release.addMachines(3);
-    release.installFrom("e21705e9", "nameCacheSeconds=0").orFail();
+    release.installFrom("6a99f207", "nameCacheSeconds=0").orFail();
     release.permitFounding("touch /data/kv/new-cluster");
 
     try (Load load = new Load(release, new KvClient(release))) {

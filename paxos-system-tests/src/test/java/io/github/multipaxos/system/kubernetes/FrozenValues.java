@@ -10,24 +10,26 @@ import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Reads the values that were written for the chart of a release. {@code RELEASE/chart/NAME.yaml}
- * has values, and {@code NAME.effects} what they must give the release kv in the namespace shop.
+ * Reads the values that the pages of the baseline show, and those that try the other values of the
+ * chart. {@code NAME.yaml} has values, and {@code NAME.effects} what they must give the release kv
+ * in the namespace shop.
  */
 final class FrozenValues {
 
-  static final String ADVICE = "Change the chart, never the frozen values.";
+  static final String ADVICE = "Change the chart. Change the values only by an upgrade step of the changelog.";
 
   /** Stands in an effect for a field or a resource that must not be rendered. */
   static final String ABSENT = "(absent)";
 
-  private static final Path ROOT = Path.of("src/test/resources/compatibility").toAbsolutePath();
+  private static final Path ROOT = Path.of("src/test/resources").toAbsolutePath();
 
   private FrozenValues() {}
 
   static List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.walk(ROOT, 3)) {
-      return files
-          .filter(it -> it.getParent().endsWith("chart") && it.toString().endsWith(".yaml"))
+    try (Stream<Path> frozen = Files.list(ROOT.resolve("compatibility/6a99f207/chart"));
+        Stream<Path> others = Files.list(ROOT.resolve("kubernetes/values"))) {
+      return Stream.concat(frozen, others)
+          .filter(it -> it.toString().endsWith(".yaml"))
           .sorted()
           .toList();
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks without Helm that the chart knows the values of earlier releases. {@link
+ * Checks without Helm that the chart knows the {@link FrozenValues}. {@link
  * ChartCompatibilityIT} checks their effects.
  */
 class FrozenValuesTest {

@@ -51,7 +51,7 @@ class CoordinationUpgradeIT {
     earlier = EarlierRelease.jar("coordination-server");
     FrozenPrograms programs =
         FrozenPrograms.compile(
-            "022ffe1c", earlier.toString(), classes, "RemoteLock", "CustomService");
+            earlier.toString(), classes, "upgrades/RemoteLock", "upgrades/CustomService");
     oldPrograms = programs.on(earlier);
     newPrograms = programs.onThisRelease();
   }

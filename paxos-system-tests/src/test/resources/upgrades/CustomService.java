@@ -12,10 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.*;
 
-/**
- * Serves a {@code ServiceMachine} to a remote client, whose calls succeed, and fail in every way.
- * Arguments: an empty directory, and members, of which it runs the first.
- */
+/** Serves a {@code ServiceMachine} to a remote client, whose calls succeed, and fail in every way. */
 public class CustomService implements AutoCloseable {
   private static final Service<String, String, String> NOTES =
       Service.of("notes", Codec.strings(), Codec.strings(), Codec.strings());
@@ -23,12 +20,6 @@ public class CustomService implements AutoCloseable {
 
   private final Endpoint<String, String, String> endpoint;
   private final ClientServer server;
-
-  public static void main(String[] args) throws Exception {
-    try (CustomService service = new CustomService(args[0], args[1].split(",")[0])) {
-      call(service.address());
-    }
-  }
 
   /** Starts the only member. The client lacks its validator, so a refusal comes from here. */
   public CustomService(String directory, String member) throws IOException {

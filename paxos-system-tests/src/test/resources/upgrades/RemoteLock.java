@@ -1,19 +1,12 @@
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.ClientOptions;
-import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.coordination.*;
-import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.transport.netty.NettyTransport;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.*;
 
-/**
- * A remote client that holds a lock, and a rival that waits for it. Arguments: an empty directory,
- * and members, of which it runs the first.
- */
+/** A remote client that holds a lock, and a rival that waits for it. */
 public class RemoteLock implements AutoCloseable {
   private static final Duration LONG = Duration.ofMinutes(1);
 
@@ -24,21 +17,6 @@ public class RemoteLock implements AutoCloseable {
   private final CompletableFuture<Optional<Permit>> queued;
   private final BlockingQueue<String> watched = new LinkedBlockingQueue<>();
   private int round;
-
-  public static void main(String[] args) throws Exception {
-    try (Coordination member =
-            Coordination.start(
-                node ->
-                    node.self(1)
-                        .members(args[1].split(",")[0])
-                        .log(FileLog.in(Path.of(args[0])))
-                        .transport(NettyTransport.create()));
-        ClientServer server = ClientServer.builder(member.endpoint().orElseThrow()).port(0).start();
-        RemoteLock lock = new RemoteLock("127.0.0.1:" + server.port(), "billing")) {
-      lock.check("127.0.0.1:" + server.port());
-      lock.handOver();
-    }
-  }
 
   /** Takes the lock, and lets the rival queue for it. */
   public RemoteLock(String servers, String name) {
