@@ -22,7 +22,7 @@ class LicensesIT {
   @Test
   void eachJarHasTheTextsOfItsLibraries() throws IOException {
     for (String jar : JARS) {
-      BundledLicenses.check(Jars.built(jar));
+      BundledLicenses.check(built(jar));
     }
   }
 
@@ -33,12 +33,19 @@ class LicensesIT {
     assertThat(unused).isNotEmpty();
 
     for (String path : JARS) {
-      try (ZipFile jar = new ZipFile(Jars.built(path).toFile())) {
+      try (ZipFile jar = new ZipFile(built(path).toFile())) {
         List<String> code = BundledLicenses.codeOf(jar);
         unused.removeIf(prefix -> code.stream().anyMatch(it -> it.startsWith(prefix)));
       }
     }
 
     assertThat(unused).as("files that THIRD-PARTY.txt names in vain").isEmpty();
+  }
+
+  /** The build directory of a module is {@code target}, unless the build has chosen another. */
+  private static Path built(String jar) {
+    Path classes = ExportedApi.locationOf(LicensesIT.class);
+    Path build = Path.of("").toAbsolutePath().relativize(classes.getParent());
+    return Path.of("..", jar.replace("/target/", "/" + build + "/"));
   }
 }

@@ -1,4 +1,4 @@
-package io.github.multipaxos.system.compatibility;
+package io.github.multipaxos.system;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -15,15 +15,15 @@ final class JsonFields {
 
   private JsonFields() {}
 
-  /** Returns the fields of any number of JSON values, each after the name of their source. */
-  static Set<String> of(String source, String json) throws IOException {
+  /** Returns the fields of any number of JSON values. */
+  static Set<String> of(String json) throws IOException {
     Set<String> lines = new TreeSet<>();
     try (JsonParser parser = new JsonFactory().createParser(json)) {
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
         if (token.isScalarValue() || token.isStructStart()) {
           JsonStreamContext context = parser.getParsingContext();
           String path = path(token.isStructStart() ? context.getParent() : context);
-          lines.add(source + " " + (path.isEmpty() ? "." : path) + " " + type(token));
+          lines.add((path.isEmpty() ? "." : path) + " " + type(token));
         }
       }
     }
@@ -38,8 +38,7 @@ final class JsonFields {
     if (context.inArray()) {
       return parent + "[]";
     }
-    // The keys of "records" are the kinds of records that a log happens to contain.
-    return parent + "." + (parent.equals(".records") ? "*" : context.getCurrentName());
+    return parent + "." + context.getCurrentName();
   }
 
   private static String type(JsonToken token) {
