@@ -7,6 +7,7 @@
 
 [[ ${XDG_STATE_HOME:-} == /* ]] || XDG_STATE_HOME=$HOME/.local/state
 notes=$XDG_STATE_HOME/multipaxos/deep
+baseline=$(sed -n 's|.*<baseline>\(.*\)</baseline>.*|\1|p' pom.xml)
 
 note_part() {
   mkdir -p "$notes" && echo "$commit $1 $(date +%Y-%m-%d) $SECONDS" >>"$notes/$part"
@@ -39,7 +40,7 @@ is_due() {
   local since=${2:-} result=passed
   [[ -n $since ]] || read -r since result _ <<<"$(notes_of "$1")"
   if [[ -z $since ]]; then
-    since=$(sed -n 's|.*<baseline>\(.*\)</baseline>.*|\1|p' pom.xml) result=passed
+    since=$baseline result=passed
   fi
   [[ $result != passed ]] || subject_changed "$1" "$since"
 }

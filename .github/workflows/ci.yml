@@ -77,7 +77,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # the part "upgrades" builds earlier commits
+          fetch-depth: 0 # the part "upgrades" builds the last release
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -128,7 +128,7 @@ class JsonOutputTest {
                         .log(log(1))
                         .transport(new StallingTransport()));
         var server = ClientServer.builder(member.endpoint().orElseThrow()).port(0).start()) {
-      member.lock("cron").acquire(LONG).join().orElseThrow();
+      assertThat(member.lock("cron").acquire(LONG).join()).isPresent();
       member.config(Codec.strings()).put("xa/open/tx/1", "1 commit 1000 a:5f0c1e7a92b4:P").join();
       String servers = "--servers=127.0.0.1:" + server.port();
 

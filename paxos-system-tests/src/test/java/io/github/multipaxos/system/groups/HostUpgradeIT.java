@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.jar.JarFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Mixes hosts of an earlier release with those of this one, under load. Hosts are killed, not
- * closed. After each step every group must serve on every host, and in the end its history must be
- * linearizable.
+ * closed. After each step every group must serve, and in the end its history must be linearizable.
  */
 @Tag("full")
 @EnabledIfSystemProperty(named = EarlierRelease.PROPERTY, matches = ".+")
@@ -39,6 +37,7 @@ class HostUpgradeIT {
   /** The jar of the server contains the whole library. */
   private static final Path CURRENT = Path.of("../paxos-examples/target/kv-server.jar");
 
+  private final Path earlier = EarlierRelease.jar("kv-server");
   private final ListWorkload workload = new ListWorkload();
   private final List<String> groups = new ArrayList<>(List.of(PaxosHost.MAIN, "a", "b"));
   private final SortedMap<Integer, HostProcess> hosts = new TreeMap<>();
@@ -73,20 +72,12 @@ class HostUpgradeIT {
 
   @Test
   void everyGroupServesAndLosesNothingOnTheWayForwardAndBack() throws IOException {
-    Path earlier = EarlierRelease.jar("kv-server");
-    workload.speedUp();
-    for (int id = 1; id <= 3; id++) {
-      workload.add(start(id, earlier), groups);
-    }
-    awaitProgress("the start");
+    found();
 
     // Forward. Hosts of both releases found a group, and each release leads the other.
     restart(CURRENT, 1);
-    boolean answers = answersInquiries(earlier);
-    if (answers) {
-      addGroup("c");
-      awaitProgress("adding a group");
-    }
+    addGroup("c");
+    awaitProgress("adding a group");
     lead(1, 2);
     lead(2, 1);
 
@@ -98,45 +89,62 @@ class HostUpgradeIT {
     hosts.remove(3).close();
     workload.add(joined, groups);
     awaitProgress("the replacement");
-    if (answers) {
-      restart(CURRENT, 2);
-    } else { // the group waits for the last host of that release, which founds it unasked
-      takeSnapshots();
-      addGroup("c");
-      ask(1, "warnings", reply -> reply.text().contains("it runs an older release"));
-      killAndStart(CURRENT, 2);
-    }
+    restart(CURRENT, 2);
 
     // Back. The earlier release reads a directory that only this one has written, and leads.
     restart(earlier, 4);
     lead(4, 1);
+    restart(earlier, 1);
+    restart(earlier, 2);
 
-    restart(CURRENT, 1, 2, 4);
     workload.verify();
   }
 
-  /** Returns whether the hosts of a release can agree on a new group (rule F3). */
-  private static boolean answersInquiries(Path jar) throws IOException {
-    try (JarFile classes = new JarFile(jar.toFile())) {
-      return classes.stream().anyMatch(it -> it.getName().endsWith("/Inquiries.class"));
+  @Test
+  void everyGroupThatIsNotFinalizedIsRaisedAndGoesBack() throws IOException {
+    found("upgrade-delay=0");
+    lead(3, 1);
+    awaitLevel(3, 1);
+
+    // The upgraded hosts vote, and the leader serves.
+    for (int id : List.of(1, 2)) {
+      killAndStart(CURRENT, id);
+      ask(id, "knows 3", Reply::isOk);
+      workload.awaitProgress("the upgrade of host " + id, hosts.get(3));
     }
+    killAndStart(CURRENT, 3);
+    awaitProgress("the upgrade of the leader");
+    awaitLevel(3, 14);
+
+    for (int id : List.of(1, 2, 3)) {
+      restart(earlier, id);
+    }
+    workload.verify();
   }
 
-  /** Kills hosts at once. They start from a snapshot and the log after it. */
-  private void restart(Path jar, int... ids) throws IOException {
+  private void found(String... settings) throws IOException {
+    workload.speedUp();
+    for (int id = 1; id <= 3; id++) {
+      workload.add(start(id, earlier, settings), groups);
+    }
+    awaitProgress("the start");
+  }
+
+  /** Kills a host. It starts from a snapshot and the log after it. */
+  private void restart(Path jar, int id) throws IOException {
     takeSnapshots();
-    killAndStart(jar, ids);
+    killAndStart(jar, id);
+    awaitProgress("a restart with " + jar);
   }
 
-  private void killAndStart(Path jar, int... ids) throws IOException {
-    for (int id : ids) {
-      hosts.get(id).close();
-    }
-    for (int id : ids) {
-      // With the default delay, a slow run could finalize the upgrade and end the way back.
-      workload.add(start(id, jar, "existing=true", "upgrade-delay=1h"), groups);
-    }
-    awaitProgress("a restart with " + jar);
+  private void killAndStart(Path jar, int id) throws IOException {
+    hosts.get(id).close();
+    // With the default delay, a slow run could finalize the upgrade and end the way back.
+    workload.add(start(id, jar, "existing=true", "upgrade-delay=1h"), groups);
+  }
+
+  private void awaitLevel(int id, int level) {
+    ask(id, "level " + level, reply -> reply.text().equals(Integer.toString(groups.size())));
   }
 
   private void takeSnapshots() {

@@ -143,7 +143,7 @@ final class ListHost {
               host.groups().values().stream()
                   .map(PaxosNode::snapshot)
                   .toArray(CompletableFuture<?>[]::new));
-      case "warnings" -> CompletableFuture.completedFuture(host.warnings());
+      case "level" -> count(status -> status.members().versions().level() == number.applyAsInt(0));
       case "leads" -> count(status -> status.role() == Role.LEADER);
       case "knows" ->
           count(status -> status.members().members().containsKey(NodeId.of(number.applyAsInt(0))));

@@ -169,9 +169,9 @@ final class KvCluster implements AutoCloseable {
   }
 
   /** Starts a cluster of nodes that run another release. */
-  static KvCluster startRelease(int size, Path directory, Path jar) {
-    KvCluster cluster = new KvCluster(size, directory, List.of());
-    cluster.nodes.forEach(node -> node.use(jar));
+  static KvCluster startRelease(int size, Path directory, Path jar, List<String> options) {
+    KvCluster cluster = new KvCluster(size, directory, options);
+    cluster.nodes.forEach(node -> node.use(jar, options.toArray(String[]::new)));
     return cluster.create();
   }
 

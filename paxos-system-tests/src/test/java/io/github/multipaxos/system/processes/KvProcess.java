@@ -135,7 +135,7 @@ final class KvProcess {
           Child.start(
               Jvm.small(192)
                   .addAll(jvmOptions)
-                  .environment(release.equals(JAR) ? QUICK_FOUNDING : Map.of())
+                  .environment(QUICK_FOUNDING)
                   .jar(release)
                   .addAll(arguments)
                   .addAll(options)

@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
 
 /**
  * Has small rows, and the requests of a depot. {@code COUNT} changes rows and timers by the seed
- * that it carries. It also runs on the library of 414d053a.
+ * that it carries.
  */
 class Churn extends TableMachine<Churn.State, Request, Result> {
 

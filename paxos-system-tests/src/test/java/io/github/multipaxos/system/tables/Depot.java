@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A service whose requests can exhaust each resource. It also runs on the library of 414d053a. */
+/** A service whose requests can exhaust each resource. */
 final class Depot extends TableMachine<Depot.State, Depot.Request, Depot.Result> {
 
   private static final Pattern WORDS = Pattern.compile("(\\w|\\s)*");
@@ -35,10 +35,8 @@ final class Depot extends TableMachine<Depot.State, Depot.Request, Depot.Result>
     LINK,
     FOLLOW,
     RECURSE,
-    THROW,
     LOOP,
     ALLOCATE,
-    REPEAT,
     CANCEL,
     ROWS,
     SIZE,
@@ -92,9 +90,6 @@ final class Depot extends TableMachine<Depot.State, Depot.Request, Depot.Result>
       case CLEAR -> state().rows().clear();
       case COUNT -> {}
       case LINK -> state().parents().put(number, number);
-      case THROW -> throw new IllegalStateException("a bug");
-      case REPEAT -> state().timers().schedule(op, at.timeMillis());
-      case CANCEL -> state().timers().cancel(Op.REPEAT);
       case LOOP -> {
         while (true) {
           LockSupport.park();

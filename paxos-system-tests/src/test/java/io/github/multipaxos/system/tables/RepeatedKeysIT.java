@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.system.tables.Shop.Order;
-import io.github.multipaxos.system.tables.TypedShop.Audit;
-import io.github.multipaxos.system.tables.TypedShop.Forget;
-import io.github.multipaxos.system.tables.TypedShop.Place;
+import io.github.multipaxos.system.tables.Shop.Audit;
+import io.github.multipaxos.system.tables.Shop.Forget;
+import io.github.multipaxos.system.tables.Shop.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class RepeatedKeysIT {
   @TempDir private Path directory;
 
   private static PaxosClient<?, ?, ?> connect(DepotCluster cluster, int id) {
-    return Shop.connect(new TypedShop(), cluster.member(id).address, Duration.ofMinutes(2));
+    return Shop.connect(cluster.member(id).address);
   }
 
   private static List<CompletableFuture<Order>> place(
@@ -106,7 +106,7 @@ class RepeatedKeysIT {
   void everyOrderIsPlacedOnceAndAnErasureLeavesNoResult() throws IOException {
     List<String> secrets = List.of(SECRET, "!" + SECRET);
     try (var cluster = new DepotCluster(directory)) {
-      cluster.members.forEach(it -> it.program = TypedShop.class);
+      cluster.members.forEach(it -> it.program = Shop.class);
       cluster.member(1).store("disk");
       cluster.member(2).store("disk");
       cluster.restart();

@@ -6,100 +6,72 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.remote.RemoteClient;
-import io.github.multipaxos.replica.Delivery;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.request.Command;
+import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Table;
 import java.time.Duration;
 import java.util.List;
 
-/** Takes orders, and sends a mail for each. It runs on the library of 414d053a. */
-final class Shop extends TableMachine<Shop.State, Shop.Request, Shop.Result> {
+/** Takes orders, and sends a mail for each. */
+final class Shop extends TableMachine<Shop.State, Shop.Request, Object> {
 
-  static final Delivery<Long> PRINTER =
-      (batch, grant) -> batch.values().forEach(it -> System.out.println("MAILED " + it));
+  record Order(long id, String item) {}
 
-  sealed interface Result {}
+  record Books(List<Order> orders, int mails) {}
 
-  record Order(long id, String item) implements Result {}
-
-  record Books(List<Order> orders, int mails) implements Result {}
-
-  record State(Table<Long, Order> orders, Table<Long, Long> mails, Tokens ids) {
-    Order place(String item, Moment at) {
-      if (item.startsWith("!")) {
-        throw new RefusedException("there is no " + item).withCode("SOLD_OUT");
-      }
-      Order order = new Order(ids.next(at), item);
-      orders.put(order.id(), order);
-      mails.put(ids.next(at), order.id());
-      return order;
-    }
-
-    Books sent(long lastKey) {
-      mails.headMap(lastKey, true).clear();
-      return books();
-    }
-
-    Books books() {
-      return new Books(List.copyOf(orders.values()), mails.size());
-    }
-  }
+  record State(Table<Long, Order> orders, Table<Long, Long> mails, Tokens ids) {}
 
   sealed interface Request {}
 
-  record Place(String item) implements Request {}
+  record Place(String item) implements Request, Command<Shop, Order> {
+    @Override
+    public Order applyTo(Shop shop, Moment at) {
+      if (item.startsWith("!")) {
+        throw new RefusedException("there is no " + item).withCode("SOLD_OUT");
+      }
+      State state = shop.state();
+      Order order = new Order(state.ids().next(at), item);
+      state.orders().put(order.id(), order);
+      state.mails().put(state.ids().next(at), order.id());
+      return order;
+    }
+  }
 
-  record Sent(long lastKey) implements Request {}
+  record Forget(long order) implements Request, Command<Shop, Order> {
+    @Override
+    public Order applyTo(Shop shop, Moment at) {
+      return shop.state().orders().remove(order);
+    }
+  }
 
-  record Audit() implements Request {}
+  record Audit() implements Request, Query<State, Books> {
+    @Override
+    public Books readFrom(State state, Moment at) {
+      return new Books(List.copyOf(state.orders().values()), state.mails().size());
+    }
+  }
 
   Shop() {
     declareOutbox(State::mails, State::ids);
   }
 
-  @Override
-  public String name() {
-    return "shop";
-  }
-
-  @Override
-  public Result apply(Request command, Moment at) {
-    return command instanceof Place it
-        ? state().place(it.item(), at)
-        : state().sent(((Sent) command).lastKey());
-  }
-
-  @Override
-  public Result query(Request query, Moment at) {
-    return state().books();
-  }
-
   public static void main(String[] settings) throws Exception {
     var replica = Replica.start(new Shop(), Depot.settings(settings));
-    var unused = replica.deliver(State::mails, Sent::new, PRINTER);
+    var unused =
+        replica.deliver(
+            State::mails,
+            (batch, grant) -> batch.values().forEach(it -> System.out.println("MAILED " + it)));
     Depot.serve(replica);
   }
 
-  static <C, R> PaxosClient<C, R, Object> connect(
-      TableMachine<?, C, R> release, String servers, Duration timeout) {
-    return RemoteClient.builder(release.service())
-        .options(ClientOptions.defaults().withTimeout(timeout).withTtl(Duration.ofMinutes(2)))
+  static PaxosClient<?, ?, ?> connect(String servers) {
+    Duration patience = Duration.ofMinutes(2);
+    return RemoteClient.builder(new Shop().service())
+        .options(ClientOptions.defaults().withTimeout(patience).withTtl(patience))
         .seeds(servers)
         .stayWithFirstSeed()
         .start();
-  }
-
-  /** Prints a result, a refusal and an answer. */
-  static final class Client {
-    private Client() {}
-
-    public static void main(String[] servers) {
-      try (var client = connect(new Shop(), servers[0], Duration.ofMinutes(2))) {
-        System.out.println(client.exec(new Place("old")).join());
-        System.out.println(Depot.outcome(client.exec(new Place("!"))));
-        System.out.println(client.query(new Audit()).join().value());
-      }
-    }
   }
 }
