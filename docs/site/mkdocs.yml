@@ -105,13 +105,9 @@ nav:
   - Playground: playground/index.html
 
 # The decisions have an index of their own, and source files are reached by links.
-# The others have moved, and remain for the links and messages of earlier releases.
 not_in_nav: |
   /adr/0*.md
   /source/
-  /operate/migrating.md
-  /reference/spring.md
-  /use/timers-and-watches.md
 
 validation:
   nav:

@@ -5,9 +5,6 @@ WEIGHTS = {"use/": 2, "operate/": 2, "internals/": 0.6, "contribute/": 0.6, "adr
 
 
 def on_page_markdown(markdown, page, **_):
-    if markdown.startswith("# This page has moved"):
-        page.meta["search"] = {"exclude": True}
-        return markdown
     for beginning, weight in WEIGHTS.items():
         if page.file.src_uri.startswith(beginning):
             page.meta["search"] = {"boost": weight}

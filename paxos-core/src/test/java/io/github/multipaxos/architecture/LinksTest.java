@@ -46,17 +46,6 @@ class LinksTest {
     assertThat(broken).isEmpty();
   }
 
-  /** Programs that print these addresses are still running, so a page that moves leaves a note. */
-  @Test
-  void movedPagesThatEarlierReleasesNameStillExist() {
-    assertThat(
-            List.of(
-                "docs/operate/migrating.md#the-data",
-                "docs/reference/spring.md#aot-processing",
-                "docs/use/timers-and-watches.md#clean-up-after-a-session"))
-        .allMatch(it -> exists(ROOT.resolve(it.split("#", 2)[0]), it.split("#", 2)[1]));
-  }
-
   @Test
   void findsAMissingPageAndAMissingHeading(@TempDir Path folder) throws IOException {
     Path page =
