@@ -62,7 +62,7 @@ final class MigrateCommand extends SurvivorsCommand {
     return String.format(
         "caution: if the cluster uses sessions, stop its clients and take a snapshot before you"
             + " migrate. The limit of sessions is lower now, so a replay of the log could refuse"
-            + " some and lose their commands (docs/operate/old-formats.md#the-data)%n");
+            + " some and lose their commands (docs/operate/old-formats.md#data-of-21edcbc)%n");
   }
 
   @Override
