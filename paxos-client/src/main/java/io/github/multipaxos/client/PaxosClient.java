@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A client's <em>window</em> is the number of commands that it sends without waiting for an
  * answer. Further commands wait in the client. The window starts at 32. It widens while the client
  * fills it and the answers come quickly, and narrows when commands are slow or rejected as {@code
- * OVERLOADED}. Windows grow only once the cluster is upgraded (level 8), and only if {@code
- * SessionLimits.maxInFlightCommands} is at least 16.
+ * OVERLOADED}. Windows grow only if {@code SessionLimits.maxInFlightCommands} is at least 16.
  *
  * <p>The clients of one member that have more than 32 commands in flight share a budget of 500
  * commands equally. The budget is smaller if 500 commands, or their results, would exceed 2 MiB. On
@@ -57,8 +56,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Results and events may be null, and may contain nulls. But a member can fail to encode them
  * for other reasons, such as invalid text. The client then gets the code {@code CODEC_FAILED}. Such
- * an event ends the watch of a remote client. The member logs the cause and keeps running, unless
- * it has an earlier library (below level 7).
+ * an event ends the watch of a remote client. The member logs the cause and keeps running.
  *
  * <h2>Slow queries in a member</h2>
  *
@@ -123,9 +121,9 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
    * first one but other components or floating-point numbers, it does not run either, and fails
    * with {@link ClientCodes#KEY_USED}. The first one may have been the same operation, so do not
    * send it with a new key. An empty or default component counts as absent, and the keys of a map
-   * count as components. For a key stored before the cluster was upgraded (level 13), every other
-   * command gets {@code KEY_REUSED}. A remote client also gets {@code KEY_USED} if the member's
-   * constructors or converters alter what it has sent.
+   * count as components. A remote client also gets {@code KEY_USED} if the member's constructors or
+   * converters alter what it has sent. For a key in data from below level 13, every other command
+   * gets {@code KEY_REUSED}.
    *
    * <p>A command that was rejected, or was refused by a validator or an authorizer, stores nothing,
    * so its repeat is a normal run.

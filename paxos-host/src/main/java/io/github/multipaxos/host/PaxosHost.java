@@ -250,9 +250,7 @@ public final class PaxosHost implements AutoCloseable {
    * have created it, a backup of all groups fails. If a host is lost before then, replace that
    * host. Without a fleet, a new group copies the membership of the existing groups, including
    * witnesses, learners, votes and priorities. In a fleet, it starts with all hosts as equal
-   * voters. If a voter has an earlier library (below level 7), the new group waits until that voter
-   * is upgraded. A member with an older library may log a {@code wrong checksum} for the new
-   * group's connections, which does no harm.
+   * voters.
    *
    * <p>Closing a node or a {@code Replica} that was started with the result stops only its own
    * group. To make a host a witness, build each of its groups from {@link PaxosNode#witness}.

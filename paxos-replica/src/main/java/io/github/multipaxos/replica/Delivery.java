@@ -19,10 +19,9 @@ import java.util.NavigableMap;
  *   <li>If the other members lag by more than about 30,000 slots or eight minutes, all rows wait
  *       until the lag is smaller.
  *   <li>Members cannot compare their states while they deploy a release that raises {@code
- *       digestVersion()}, or removes a component of an outbox's rows. Until the cluster is upgraded
- *       (level 14), and in a {@code RecordMachine}, that holds for any removed component but an
- *       empty table. The delivery pauses while the leader's release has no majority of the
- *       replicas.
+ *       digestVersion()}, or removes a component of an outbox's rows. In a {@code RecordMachine},
+ *       that holds for any removed component. The delivery pauses while the leader's release has no
+ *       majority of the replicas.
  *   <li>In a cluster with a witness, the leader delivers without a confirmation if it can commit
  *       commands, but cannot reach a majority of the replicas. A leader whose state is wrong then
  *       delivers wrong rows.

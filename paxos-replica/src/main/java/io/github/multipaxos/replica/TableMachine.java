@@ -71,9 +71,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the caller runs in a member's process, its {@code OutcomeUnknownException} has the original
  * exception as its cause, unless it answers a retry of a {@code call}. Each replica logs the stack
- * trace, at most once a minute for each combination of command class and exception class. Remote
- * clients built with an earlier library (level 8) report {@code APPLY_FAILED} as a {@code
- * RefusedException}.
+ * trace, at most once a minute for each combination of command class and exception class.
  *
  * <p>If all members run the same release, a command that fails with {@code APPLY_FAILED} has had no
  * effect, unless it has overflowed the stack on only some of them. During a deployment, the bug may
@@ -146,7 +144,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>Commands keep their order, so one may outlast its timeout if it waits behind a command with
  *       a longer timeout.
  *   <li>After a deletion, another member may reject commands for a moment longer.
- *   <li>Until the cluster is upgraded (level 11), a member knows only its own limit.
  * </ul>
  *
  * <h2>Tables on disk</h2>

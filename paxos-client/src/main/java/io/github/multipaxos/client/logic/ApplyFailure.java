@@ -66,8 +66,8 @@ public final class ApplyFailure implements Undone {
 
   /**
    * Returns the reply to a command that may be another release's encoding of the first one with its
-   * key (rule SV6). Earlier clients take it for a lost result, because they might answer a refusal
-   * with a new key.
+   * key (rule SV6). It travels as a lost result, because a caller might answer a refusal with a new
+   * key.
    *
    * @param code that of the first command's failure, or an empty text
    */

@@ -44,8 +44,7 @@ import java.util.Objects;
  *
  * <p>A remote client sends {@code traceparent} and {@code tracestate} of W3C Trace Context, but no
  * baggage and no other format. A {@code tracestate} above 512 characters is left out. The context
- * never enters the log or the state, so {@code apply} and the code of a query do not run in it. A
- * member with an earlier library ignores it.
+ * never enters the log or the state, so {@code apply} and the code of a query do not run in it.
  *
  * <p>The handlers run on the threads of the client port and of the callbacks, so they must not
  * block. If a handler throws, the library logs a warning, and the request goes on.

@@ -102,7 +102,7 @@ public final class IdempotencyKeys {
     int length = hasForm ? SHA_BYTES : found.command.length;
     if (!Arrays.equals(first.command(), 0, length, found.command, 0, length)) {
       // Releases may choose differently here, but they hash all failures alike.
-      // A key from below level 13 has no form, and keeps the answer that programs know.
+      // A key from below level 13 has no form, so any other bytes count as another command.
       boolean isOther =
           !hasForm
               || CommandForm.provesOther(

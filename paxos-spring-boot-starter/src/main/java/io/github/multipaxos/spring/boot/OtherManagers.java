@@ -154,7 +154,7 @@ final class OtherManagers
     return fields.isReadableProperty(field) && Objects.equals(fields.getPropertyValue(field), true);
   }
 
-  /** Without JPA such a subclass does what it did under earlier releases. */
+  /** Such a manager runs the transactions of atomic commit, so it is allowed without JPA. */
   private static boolean isOverOurs(PlatformTransactionManager manager) {
     return manager instanceof JtaTransactionManager jta
         && jta.getTransactionManager() instanceof JakartaTransactions;
