@@ -87,11 +87,10 @@ public final class RefusedException extends RuntimeException implements Coded {
    * Returns a copy with which a timer's handler or a command of a {@code TableMachine} asks for a
    * retry. The call is undone. A timer is due again after the pause, instead of being parked.
    *
-   * <p>If a command with an idempotency key throws it, the key is not stored, once the cluster is
-   * upgraded (level 13). The caller can then try again with the same key; no client does that by
-   * itself. Adding the pause to an existing refusal of such a command, or removing it, therefore
-   * needs a command version. Such a refusal is not final for its key: an earlier attempt whose
-   * outcome was unknown may still be applied.
+   * <p>If a command with an idempotency key throws it, the key is not stored. The caller can then
+   * try again with the same key; no client does that by itself. Adding the pause to an existing
+   * refusal of such a command, or removing it, therefore needs a command version. Such a refusal is
+   * not final for its key: an earlier attempt whose outcome was unknown may still be applied.
    *
    * <p>Anywhere else the pause has no effect. Remote clients never receive it, so give the refusal
    * a {@linkplain #withCode code} by which its caller knows that it may try again.

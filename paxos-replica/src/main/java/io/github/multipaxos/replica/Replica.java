@@ -538,10 +538,8 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * <p>That command must call {@code headMap(lastKey, true).clear()} on the outbox. A client could
    * send it too, so refuse it in {@code apply(command, session, at)}.
    *
-   * <p>To do without the command, first upgrade the library on all members, and then switch to
-   * {@link #deliver(Function, Delivery)}. If you do both in one deployment, the delivery can pause
-   * until that has ended. Keep the handler of the command while a log has it. After the first
-   * removal by the library, you cannot go back to an earlier library (level 10).
+   * <p>To do without the command, switch to {@link #deliver(Function, Delivery)}. Keep the handler
+   * of the command while a log has it.
    *
    * @param sent creates the command that removes all rows up to and including a key. It is proposed
    *     without a session, after one batch or several

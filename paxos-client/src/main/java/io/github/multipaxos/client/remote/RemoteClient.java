@@ -65,8 +65,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the member is lost, or a {@code Query} times out on it, the client repeats a query that has
  * run for less than a second. A query that has run longer fails with {@code QUERY_NOT_REPEATED},
- * unless its member stops in good order. If the client or the member has an earlier library (below
- * level 11), the client treats a slow query like a quick one.
+ * unless its member stops in good order.
  *
  * <p>A query that ends its member at once, for example by allocating a huge array, looks like any
  * other crash. The client would take it to one member after the other. To prevent that, set {@code
