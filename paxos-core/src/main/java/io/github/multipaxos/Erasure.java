@@ -40,8 +40,8 @@ import java.util.TreeSet;
  *
  * <p>Old and new members cannot compare their states if a release changes {@code digestVersion()},
  * or removes a component from the state of a {@code RecordMachine}. With tables, a removal has that
- * effect only in the rows of an outbox. The members
- * are {@linkplain Remainder#BLOCKED blocked} until the deployment is complete.
+ * effect only in the rows of an outbox. The members are {@linkplain Remainder#BLOCKED blocked}
+ * until the deployment is complete.
  */
 public final class Erasure {
 

@@ -281,8 +281,8 @@ public final class NodeDetails {
 
   /**
    * Returns the {@link NodeStatus#snapshotSlot} of this node, and that which each other member has
-   * reported in the last seconds. A member is left out if it is down, or has no direct link with this
-   * node.
+   * reported in the last seconds. A member is left out if it is down, or has no direct link with
+   * this node.
    */
   public SortedMap<NodeId, Long> snapshotSlots() {
     return snapshotSlots;

@@ -91,10 +91,10 @@ public interface StateMachine<C, R> {
    * constant while the node runs.
    *
    * <p>While releases with different versions run, neither their digests nor their results are
-   * compared. The keys of the tables of a {@code
-   * TableMachine} still are. So prefer the narrower means: a release that changes the effect or the
-   * result of a command needs a new {@link #newestCommandVersion}, and one that changes how the
-   * digest is computed a new {@link #digestOnlyVersion}.
+   * compared. The keys of the tables of a {@code TableMachine} still are. So prefer the narrower
+   * means: a release that changes the effect or the result of a command needs a new {@link
+   * #newestCommandVersion}, and one that changes how the digest is computed a new {@link
+   * #digestOnlyVersion}.
    */
   default int digestVersion() {
     return 0;
@@ -192,10 +192,9 @@ public interface StateMachine<C, R> {
    * place of the wrapper's codec, or around it.
    *
    * <p>A node records its kind in the file {@code fact-kind} in its data directory, and also in
-   * snapshots and backups. A custom log stores the kind only
-   * if it implements {@code facts()}. If a directory has no recorded kind yet, starting the wrong
-   * program on it may record the wrong kind. To repair this, stop the node and delete {@code
-   * fact-kind}.
+   * snapshots and backups. A custom log stores the kind only if it implements {@code facts()}. If a
+   * directory has no recorded kind yet, starting the wrong program on it may record the wrong kind.
+   * To repair this, stop the node and delete {@code fact-kind}.
    *
    * <p>These members can connect without a check of their kind: witnesses, members whose library is
    * older than the check, members that are reachable only through another member, members whose

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A token is at least the {@linkplain Moment#timeMillis() replicated clock} in microseconds.
  * After a restore or a recovery, tokens continue at least 17 years above that clock, and still rise
  * with it. So they stay above those that the old cluster drew later, even if a clock was or is
- * wrong. Every restore or recovery after the first still needs right clocks, and fewer than a million
- * tokens a second.
+ * wrong. Every restore or recovery after the first still needs right clocks, and fewer than a
+ * million tokens a second.
  *
  * <p>Until the year 2130 tokens stay below 2<sup>53</sup>, so that JSON carries them exactly. A
  * source can be a component of a record that {@code CborSnapshots} stores. Not thread-safe.
@@ -27,9 +27,9 @@ public final class Tokens {
   private static final long MAX_MILLIS = Long.MAX_VALUE / 2 / PER_MILLISECOND;
 
   /**
-   * Only a restore or a recovery continues a log at this slot or above. It
-   * chooses a slot that exceeds all tokens of the old cluster. Lower slots must not count, because
-   * earlier releases of the library have applied them without this rule.
+   * Only a restore or a recovery continues a log at this slot or above. It chooses a slot that
+   * exceeds all tokens of the old cluster. Lower slots must not count, because earlier releases of
+   * the library have applied them without this rule.
    */
   private static final long RESTORED_SLOTS = 1L << 51;
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.node.state.names.TypeGraph;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

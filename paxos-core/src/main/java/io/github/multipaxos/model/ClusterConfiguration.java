@@ -385,8 +385,7 @@ public record ClusterConfiguration(
   public ClusterConfiguration recovered(long next, NodeId node, long incarnation) {
     SortedMap<NodeId, ConfiguredMember> only = new TreeMap<>();
     only.put(node, new ConfiguredMember(Kind.VOTER, "", incarnation));
-    Versions used =
-        new Versions(Math.max(versions.level(), ID_LEVEL), versions.commands());
+    Versions used = new Versions(Math.max(versions.level(), ID_LEVEL), versions.commands());
     return new ClusterConfiguration(next, node.value(), only, majority(only), NO_REQUEST, used)
         .withClusterId(incarnation);
   }

@@ -114,8 +114,8 @@ final class StepEnd {
   }
 
   /**
-   * Follows {@link #deliverChosen}, so that a new leader proposes the upgrade in the step in
-   * which its barrier is chosen (rule M12).
+   * Follows {@link #deliverChosen}, so that a new leader proposes the upgrade in the step in which
+   * its barrier is chosen (rule M12).
    */
   private void continueFounding(List<Effects.ChosenDecree> chosen) {
     long through = learner.chosenThrough();

@@ -31,10 +31,7 @@ public interface Sampler {
    *     0
    */
   record Request(
-      boolean mayTakeTime,
-      boolean isWanted,
-      LongPredicate isAwaited,
-      long demandedSlot) {}
+      boolean mayTakeTime, boolean isWanted, LongPredicate isAwaited, long demandedSlot) {}
 
   /**
    * The hashes of a state. Either is {@link StateMachine#NO_DIGEST} if there is none.

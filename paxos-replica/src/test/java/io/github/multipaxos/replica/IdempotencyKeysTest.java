@@ -17,7 +17,6 @@ import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.codec.RemovedComponents;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.replica.Desk.Add;
 import io.github.multipaxos.replica.Desk.Batch;
 import io.github.multipaxos.replica.Desk.Clear;

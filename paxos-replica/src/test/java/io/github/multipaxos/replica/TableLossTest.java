@@ -2,7 +2,6 @@ package io.github.multipaxos.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.RemovedComponents;
@@ -15,7 +14,6 @@ import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.store.Stores;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;

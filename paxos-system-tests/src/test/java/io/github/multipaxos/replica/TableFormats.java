@@ -12,7 +12,6 @@ import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.codec.CborCodec;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.keys.CommandForm;
 import io.github.multipaxos.replica.run.ServedMachine;

@@ -1,7 +1,6 @@
 package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.logic.MeanSize;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionId;

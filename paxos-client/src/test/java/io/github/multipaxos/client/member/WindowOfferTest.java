@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosConfig;
-import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;

@@ -186,7 +186,8 @@ public record NodeSettings<C, R>(
 
   /** Returns why this node is too old for a cluster that uses these versions, if it is. */
   public Optional<String> whyTooOld(Versions used) {
-    boolean mayLackMigration = levels.newest() >= used.level() && part(MigrationState.class).isPresent();
+    boolean mayLackMigration =
+        levels.newest() >= used.level() && part(MigrationState.class).isPresent();
     String advice =
         ". If this release has deleted a migration, override oldestCommandVersion(), and return the"
             + " version of that migration";

@@ -36,9 +36,7 @@ public final class ReadableCheck implements ProposalScreen.Check {
   }
 
   private static String text(List<NodeId> nodes) {
-    return nodes.stream()
-        .map(it -> "member " + it)
-        .collect(Collectors.joining(" and "));
+    return nodes.stream().map(it -> "member " + it).collect(Collectors.joining(" and "));
   }
 
   @Override

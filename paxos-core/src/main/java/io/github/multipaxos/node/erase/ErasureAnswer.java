@@ -4,7 +4,6 @@ import io.github.multipaxos.Erasure;
 import io.github.multipaxos.Erasure.Remainder;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.state.erase.ErasureNote;
 import io.github.multipaxos.node.state.erase.ErasureNote.Kind;
 import io.github.multipaxos.node.state.erase.Erasures;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Collects what the members report on one erasure, and says when there is no more to wait for. */
 final class ErasureAnswer {

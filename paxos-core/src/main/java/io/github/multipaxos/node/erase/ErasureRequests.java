@@ -2,27 +2,21 @@ package io.github.multipaxos.node.erase;
 
 import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
-import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.node.state.erase.ErasureNote;
 import io.github.multipaxos.node.state.erase.Erasures;
-import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -84,8 +78,7 @@ public final class ErasureRequests {
       }
       var peers =
           new ErasureAnswer.Peers(
-              members.absent.get(),
-              waited >= TIMEOUTS_TO_CONNECT * electionTicks);
+              members.absent.get(), waited >= TIMEOUTS_TO_CONNECT * electionTicks);
       boolean isOverdue = tick - beganTick >= ticks.of(options.timeout());
       return answer
           .find(now, members.configuration.get(), peers, tick, isOverdue)

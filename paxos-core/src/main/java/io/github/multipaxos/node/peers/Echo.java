@@ -1,15 +1,9 @@
 package io.github.multipaxos.node.peers;
 
-import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Relayed;
-import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.model.CommandId;
-import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;

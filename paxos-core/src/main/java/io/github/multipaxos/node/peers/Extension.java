@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A message for a directly connected peer that can gain kinds and fields. A node
- * ignores a kind that it does not know.
+ * A message for a directly connected peer that can gain kinds and fields. A node ignores a kind
+ * that it does not know.
  *
  * <p>{@link Message} cannot gain a type, and a custom transport carries only those that it knows.
  * An extension therefore passes through the interface of transports in an <i>envelope</i>: a {@link

@@ -9,7 +9,6 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.identity.KnownPeers;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;

@@ -79,7 +79,9 @@ public final class DeletedCode {
     if ((version != usedVersion || names != checkedNames) && !isUnneeded) {
       requireVersion(version, "the log has a command");
       boolean endsMigrations =
-          LevelRules.of(members.versions()).hasReleaseChecks() && tables != null && tables.isEmpty();
+          LevelRules.of(members.versions()).hasReleaseChecks()
+              && tables != null
+              && tables.isEmpty();
       requireMigrations(listedByAll(names), version, endsMigrations);
       usedVersion = version;
       Optional<String> added = endsMigrations ? refusalOfAddition(names) : Optional.empty();

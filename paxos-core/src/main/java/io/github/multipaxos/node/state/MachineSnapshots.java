@@ -5,7 +5,6 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
@@ -74,8 +73,7 @@ public final class MachineSnapshots {
 
   /** Learns the names of the state from a snapshot of the machine, which is still empty. */
   private Set<String> probe() {
-    SnapshotContext context =
-        SnapshotContext.ofCapture(/* needsUses= */ false);
+    SnapshotContext context = SnapshotContext.ofCapture(/* needsUses= */ false);
     try {
       write(context.around(machine::snapshot), context, OutputStream.nullOutputStream());
       return context.parts().isEmpty() ? Set.of() : namesWith(context, machine.digest());
@@ -143,8 +141,7 @@ public final class MachineSnapshots {
    */
   Checkpoint capture(Checkpoint library) {
     boolean isMixed = isMixed(library.names());
-    SnapshotContext context =
-        SnapshotContext.ofCapture(isMixed);
+    SnapshotContext context = SnapshotContext.ofCapture(isMixed);
     Snapshot application = context.around(machine::snapshot);
     if (application == Snapshot.NONE && !hasStore) { // the log would be compacted for nothing
       throw new IllegalStateException(

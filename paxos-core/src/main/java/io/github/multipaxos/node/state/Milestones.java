@@ -72,7 +72,9 @@ public final class Milestones {
   }
 
   private boolean mayExistAt(Versions used) {
-    return (tables != null || isWitness) && used.commands() > 1 && LevelRules.of(used).hasReleaseChecks();
+    return (tables != null || isWitness)
+        && used.commands() > 1
+        && LevelRules.of(used).hasReleaseChecks();
   }
 
   /** Notes that the version has risen after commands. Called by the thread that applies. */

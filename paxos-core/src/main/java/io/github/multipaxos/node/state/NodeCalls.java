@@ -11,7 +11,6 @@ import io.github.multipaxos.node.state.skip.BadCommands;
 import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.QueryPool;
-import io.github.multipaxos.wrapper.TimerTurn;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,6 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.state.hash.PrefixHashes;
 import io.github.multipaxos.protocol.slots.RecoveredState;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.github.multipaxos.node.state;
 
-import io.github.multipaxos.model.Versions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

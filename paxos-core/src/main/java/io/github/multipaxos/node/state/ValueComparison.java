@@ -4,7 +4,6 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.state.hash.DigestScope;
-import io.github.multipaxos.node.state.hash.StateHashes;
 import io.github.multipaxos.node.state.hash.ValueCensus;
 import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.names.ReleaseNames;
@@ -58,7 +57,10 @@ public final class ValueComparison {
     if (own != null && (names != seenNames || members != seenMembers)) {
       seenNames = names;
       seenMembers = members;
-      scope = LevelRules.of(members.versions()).hasReleaseChecks() ? choose(own, names, members) : DigestScope.OWN;
+      scope =
+          LevelRules.of(members.versions()).hasReleaseChecks()
+              ? choose(own, names, members)
+              : DigestScope.OWN;
     }
     return scope;
   }

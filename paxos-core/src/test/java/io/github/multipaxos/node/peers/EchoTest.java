@@ -2,7 +2,6 @@ package io.github.multipaxos.node.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Ballot;
@@ -10,7 +9,6 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -91,8 +89,7 @@ class EchoTest {
     Echo echo =
         new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9, 2.5)));
 
-    assertThat(bodyOf(echo))
-        .isEqualTo(carrying(progress + "4004000000000000"));
+    assertThat(bodyOf(echo)).isEqualTo(carrying(progress + "4004000000000000"));
     assertThat(Echo.of(carrying(progress + "4004000000000000"))).contains(echo);
     for (String impossible : List.of("7ff8000000000000", "7ff0000000000000", "c004000000000000")) {
       assertThat(Echo.of(carrying(progress + impossible)).flatMap(Echo::progress))

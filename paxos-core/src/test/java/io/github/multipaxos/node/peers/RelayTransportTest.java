@@ -13,7 +13,6 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.identity.LocalNode;
 import io.github.multipaxos.spi.PeerMemory;
@@ -300,8 +299,7 @@ class RelayTransportTest {
     Node one = nodes.get(1);
     NodeId two = NodeId.of(2);
     MemberDelay delay = new MemberDelay(4, 5, OptionalLong.of(6), true, Lag.RESTORING);
-    Message echo =
-        new Echo(1, 50, OptionalLong.of(3), delay).toMessage(two, 51);
+    Message echo = new Echo(1, 50, OptionalLong.of(3), delay).toMessage(two, 51);
     isLost = message -> message instanceof Relayed;
     one.heard.clear();
 

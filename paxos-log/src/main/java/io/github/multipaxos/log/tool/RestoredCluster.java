@@ -6,7 +6,6 @@ import io.github.multipaxos.log.engine.OpenLog;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.state.BackupContent;
 import io.github.multipaxos.node.state.SlotJump;
 import io.github.multipaxos.record.LogRecord;

@@ -9,7 +9,6 @@ import io.github.multipaxos.Tokens;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.state.SnapshotPreamble;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -82,7 +82,10 @@ class PaxosCommandTest {
         .as(terminal.err())
         .isZero();
     assertThat(terminal.out())
-        .isEqualTo("the members are [1, 2, 4], with level " + Versions.NEWEST_LEVEL + " and command version 1\n");
+        .isEqualTo(
+            "the members are [1, 2, 4], with level "
+                + Versions.NEWEST_LEVEL
+                + " and command version 1\n");
     assertThat(terminal.ask(node, "members")).isZero();
     assertThat(terminal.out())
         .startsWith("NODE  KIND     CONNECTION ")

@@ -42,7 +42,6 @@ import io.github.multipaxos.log.snapshot.SnapshotHeader;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
-import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.KnownPeer;
@@ -92,7 +91,8 @@ public final class LogFormats {
         flatRecords(),
         segment(RecordCodec.OLDEST_VERSION, BATCH),
         segment(RecordCodec.VERSION, FLAT_BATCH)
-            .example("all-flat", () -> writeSegment(FLAT_BATCH), it -> replays(it, FLAT_BATCH)).mayGrow(),
+            .example("all-flat", () -> writeSegment(FLAT_BATCH), it -> replays(it, FLAT_BATCH))
+            .mayGrow(),
         snapshot(),
         snapshotWithFiles());
   }
@@ -101,8 +101,7 @@ public final class LogFormats {
   private static Decree flatBatch() {
     List<Command> commands = new ArrayList<>(COMMANDS);
     commands.add(new Command(new CommandId(NodeId.of(1), 12, (1L << 33) + 1), Bytes.utf8("next")));
-    return new Decree.CommandBatch(
-        TIME_MILLIS, 250, commands);
+    return new Decree.CommandBatch(TIME_MILLIS, 250, commands);
   }
 
   private static Format identity() {

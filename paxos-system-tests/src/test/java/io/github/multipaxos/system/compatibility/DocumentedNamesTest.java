@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
-import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
 
 /**
  * Holds the names that the user pages of the baseline show. The product has each of them, unless
@@ -111,7 +111,8 @@ class DocumentedNamesTest {
     for (String module : find("pom.xml", "<module>(.+)</module>")) {
       String pom = module + "/pom.xml";
       add("artifact", find(pom, "(?m)^  <artifactId>(.+)<"));
-      find(pom, "<outputFile>.*/(.+)<").forEach(it -> offered.add("jar " + module + "/target/" + it));
+      find(pom, "<outputFile>.*/(.+)<")
+          .forEach(it -> offered.add("jar " + module + "/target/" + it));
     }
 
     assertThat(names().stream().filter(it -> !offered.contains(it)))
@@ -139,7 +140,9 @@ class DocumentedNamesTest {
         words[0].equals("member")
             ? "type " + words[1]
             : line.replaceFirst("^option (.*) \\S+$", "command $1");
-    return Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])").matcher(quoted).find()
+    return Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
+            .matcher(quoted)
+            .find()
         || (!owner.equals(line) && gone.contains(owner));
   }
 
@@ -250,7 +253,10 @@ class DocumentedNamesTest {
   }
 
   private static List<String> gone() throws IOException {
-    return lines().filter(it -> it.startsWith(GONE)).map(it -> it.substring(GONE.length())).toList();
+    return lines()
+        .filter(it -> it.startsWith(GONE))
+        .map(it -> it.substring(GONE.length()))
+        .toList();
   }
 
   private static List<String> listed(String kind) throws IOException {

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class FrozenProgramsIT {
 
-  private static final Path PROGRAMS = Path.of("src/test/resources/compatibility/6a99f207/programs");
+  private static final Path PROGRAMS =
+      Path.of("src/test/resources/compatibility/6a99f207/programs");
   private static final Pattern PORT = Pattern.compile("\\b(1?70[01]\\d|710\\d|808\\d)\\b");
 
   @TempDir private Path directory;

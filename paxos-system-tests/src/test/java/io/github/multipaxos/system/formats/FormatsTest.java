@@ -107,8 +107,7 @@ class FormatsTest {
   @MethodSource("formats")
   void writesTheSameBytesUnderTheSameNumber(Format format) throws Exception {
     Map<String, byte[]> stored = storedOf(format);
-    List<String> dropped =
-        stored.keySet().stream().filter(it -> !format.has(it)).toList();
+    List<String> dropped = stored.keySet().stream().filter(it -> !format.has(it)).toList();
     assertThat(dropped)
         .withFailMessage(
             "%s has lost the examples %s. %s%s", format, dropped, remedy(format), STEPS)

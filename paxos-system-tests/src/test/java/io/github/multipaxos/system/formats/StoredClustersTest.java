@@ -193,7 +193,8 @@ class StoredClustersTest {
     long total = 400 * 401 / 2;
     for (Node node : running) {
       assertThat(node.apply(new Update.Add(Blob.utf8("total"), 1))).isEqualTo(Reply.of(++total));
-      assertThat(node.paxos().status().members().versions().level()).isEqualTo(Versions.NEWEST_LEVEL);
+      assertThat(node.paxos().status().members().versions().level())
+          .isEqualTo(Versions.NEWEST_LEVEL);
     }
   }
 

@@ -48,8 +48,7 @@ class StoredFleetTest {
   void unpack(@TempDir Path classes) throws IOException {
     Sample.at("e21705e9/directories/fleet.zip").unpackInto(directory);
     String classPath = System.getProperty("java.class.path");
-    loader =
-        FrozenPrograms.compile(classPath, classes, "writers/lending/Lending").onThisRelease();
+    loader = FrozenPrograms.compile(classPath, classes, "writers/lending/Lending").onThisRelease();
   }
 
   @AfterEach

@@ -27,8 +27,7 @@ class StoredKeysTest {
   @BeforeAll
   static void compile(@TempDir Path classes) throws IOException {
     String classPath = System.getProperty("java.class.path");
-    loader =
-        FrozenPrograms.compile(classPath, classes, "writers/keys/StoredBank").onThisRelease();
+    loader = FrozenPrograms.compile(classPath, classes, "writers/keys/StoredBank").onThisRelease();
   }
 
   @AfterAll

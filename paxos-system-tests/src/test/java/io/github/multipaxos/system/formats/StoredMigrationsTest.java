@@ -29,8 +29,7 @@ class StoredMigrationsTest {
   @BeforeAll
   static void compile(@TempDir Path classes) throws IOException {
     String classPath = System.getProperty("java.class.path");
-    loader =
-        FrozenPrograms.compile(classPath, classes, "writers/shop/StoredShop").onThisRelease();
+    loader = FrozenPrograms.compile(classPath, classes, "writers/shop/StoredShop").onThisRelease();
   }
 
   @AfterAll

@@ -17,8 +17,7 @@ class StoredReleaseTest {
     Object arguments = new String[] {data.toString(), "", sources.toString()};
 
     try (URLClassLoader loader =
-        FrozenPrograms.compile(classPath, classes, "writers/shop/NextRelease")
-            .onThisRelease()) {
+        FrozenPrograms.compile(classPath, classes, "writers/shop/NextRelease").onThisRelease()) {
       loader.loadClass("NextRelease").getMethod("main", String[].class).invoke(null, arguments);
     }
   }

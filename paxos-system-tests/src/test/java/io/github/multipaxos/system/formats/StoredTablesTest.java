@@ -26,8 +26,7 @@ class StoredTablesTest {
   @BeforeAll
   static void compile(@TempDir Path classes) throws IOException {
     String classPath = System.getProperty("java.class.path");
-    loader =
-        FrozenPrograms.compile(classPath, classes, "writers/holds/StoredBank").onThisRelease();
+    loader = FrozenPrograms.compile(classPath, classes, "writers/holds/StoredBank").onThisRelease();
   }
 
   @AfterAll

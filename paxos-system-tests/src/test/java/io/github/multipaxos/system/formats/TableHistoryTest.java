@@ -50,8 +50,7 @@ class TableHistoryTest {
     stored = Sample.at("414d053a/histories/tables.zip").entries();
     String classPath = System.getProperty("java.class.path");
     loader =
-        FrozenPrograms.compile(classPath, classes, "writers/history/TableHistory")
-            .onThisRelease();
+        FrozenPrograms.compile(classPath, classes, "writers/history/TableHistory").onThisRelease();
   }
 
   @AfterAll

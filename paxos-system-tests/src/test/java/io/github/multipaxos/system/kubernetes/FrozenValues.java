@@ -16,7 +16,8 @@ import org.yaml.snakeyaml.Yaml;
  */
 final class FrozenValues {
 
-  static final String ADVICE = "Change the chart. Change the values only by an upgrade step of the changelog.";
+  static final String ADVICE =
+      "Change the chart. Change the values only by an upgrade step of the changelog.";
 
   /** Stands in an effect for a field or a resource that must not be rendered. */
   static final String ABSENT = "(absent)";

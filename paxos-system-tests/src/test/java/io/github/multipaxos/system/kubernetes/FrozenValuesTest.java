@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks without Helm that the chart knows the {@link FrozenValues}. {@link
- * ChartCompatibilityIT} checks their effects.
+ * Checks without Helm that the chart knows the {@link FrozenValues}. {@link ChartCompatibilityIT}
+ * checks their effects.
  */
 class FrozenValuesTest {
 

@@ -139,7 +139,8 @@ final class Rollout {
   private static Answer paxos(KvProcess at, String... words) {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
-    Stream<String> all = Stream.concat(Stream.of(words), Stream.of("--endpoint=" + at.statusPage()));
+    Stream<String> all =
+        Stream.concat(Stream.of(words), Stream.of("--endpoint=" + at.statusPage()));
     int exitCode =
         FileCommands.execute(Commands.paxos().setOut(out).setErr(out), all.toArray(String[]::new));
     return new Answer(exitCode, text.toString());

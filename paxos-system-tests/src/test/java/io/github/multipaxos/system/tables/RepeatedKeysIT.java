@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.client.PaxosClient;
-import io.github.multipaxos.system.tables.Shop.Order;
 import io.github.multipaxos.system.tables.Shop.Audit;
 import io.github.multipaxos.system.tables.Shop.Forget;
+import io.github.multipaxos.system.tables.Shop.Order;
 import io.github.multipaxos.system.tables.Shop.Place;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,17 +3,9 @@ package io.github.multipaxos.testkit.simulation;
 import static io.github.multipaxos.protocol.step.LevelRules.SERVED;
 
 import io.github.multipaxos.StateMachine;
-import io.github.multipaxos.message.Message;
-import io.github.multipaxos.model.Decree;
-import io.github.multipaxos.model.Decree.Noop;
-import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Stop;
-import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.record.LogRecord.Learnt;
-import io.github.multipaxos.record.LogRecord.Voted;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

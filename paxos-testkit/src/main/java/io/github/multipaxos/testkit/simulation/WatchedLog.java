@@ -6,8 +6,6 @@ import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
-import io.github.multipaxos.node.base.StartRefusedException;
-import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.LocalFacts;

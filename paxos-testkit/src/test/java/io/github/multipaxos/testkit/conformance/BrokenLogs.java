@@ -2,7 +2,6 @@ package io.github.multipaxos.testkit.conformance;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterId;
-import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.github.multipaxos.Erasure;
 import io.github.multipaxos.Erasure.Remainder;
 import io.github.multipaxos.ErasureOptions;
-import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.OutcomeUnknownException;

@@ -3,7 +3,6 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.MembershipEdit;
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.model.ClusterConfiguration;

@@ -3,7 +3,6 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.MembershipEdit;
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JoinerWithNoopsTest {
 
   private static final Duration SETTLED = Duration.ofSeconds(10);
-
 
   private DrivenCluster<Long, Long> cluster;
 

@@ -165,8 +165,7 @@ final class RestoreCommand implements Callable<Integer> {
   private NewHost.Part part(String group, Path path, Backup backup, Map<String, Object> data)
       throws IOException {
     RestoredCluster history =
-        new RestoredCluster(
-            path, RestoredCluster.slotAfter(backup, Instant.now()), this::progress);
+        new RestoredCluster(path, RestoredCluster.slotAfter(backup, Instant.now()), this::progress);
     return new NewHost.Part(
         group,
         backup.cluster(),

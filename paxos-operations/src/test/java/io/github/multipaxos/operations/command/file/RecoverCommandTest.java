@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.tool.NewCluster;
 import io.github.multipaxos.model.Ballot;

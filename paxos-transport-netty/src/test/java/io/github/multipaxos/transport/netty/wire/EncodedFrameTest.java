@@ -17,20 +17,20 @@ class EncodedFrameTest {
 
   @Test
   void writesAListInItsFlatForm() throws Exception {
-      CommandList list = TestFrames.commands(3, 5);
-      Decree batch = new Decree.CommandBatch(1, 0, list);
-      Message accept = new Message.Accept(Ballot.NONE, 1, batch, 0);
-      Message forward = new Forward(Ballot.NONE, list);
-      byte[] flat = list.encoded().toArray();
+    CommandList list = TestFrames.commands(3, 5);
+    Decree batch = new Decree.CommandBatch(1, 0, list);
+    Message accept = new Message.Accept(Ballot.NONE, 1, batch, 0);
+    Message forward = new Forward(Ballot.NONE, list);
+    byte[] flat = list.encoded().toArray();
 
-      Wire.CommandBatch inAccept =
-          Wire.Frame.parseFrom(TestFrames.body(accept)).getAccept().getDecree().getBatch();
-      Wire.Forward inForward = Wire.Frame.parseFrom(TestFrames.body(forward)).getForward();
+    Wire.CommandBatch inAccept =
+        Wire.Frame.parseFrom(TestFrames.body(accept)).getAccept().getDecree().getBatch();
+    Wire.Forward inForward = Wire.Frame.parseFrom(TestFrames.body(forward)).getForward();
 
-      assertThat(inAccept.getFlatCommands().toByteArray()).isEqualTo(flat);
-      assertThat(inForward.getFlatCommands().toByteArray()).isEqualTo(flat);
-      assertThat(inAccept.getCommandsCount()).isZero();
-      assertThat(inForward.getCommandsCount()).isZero();
+    assertThat(inAccept.getFlatCommands().toByteArray()).isEqualTo(flat);
+    assertThat(inForward.getFlatCommands().toByteArray()).isEqualTo(flat);
+    assertThat(inAccept.getCommandsCount()).isZero();
+    assertThat(inForward.getCommandsCount()).isZero();
   }
 
   @Test

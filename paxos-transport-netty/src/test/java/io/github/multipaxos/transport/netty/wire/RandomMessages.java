@@ -22,7 +22,6 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
-import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
