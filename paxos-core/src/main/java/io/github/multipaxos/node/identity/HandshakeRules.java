@@ -6,6 +6,7 @@ import io.github.multipaxos.node.identity.Statement.Claims;
 import io.github.multipaxos.node.identity.Statement.Reached;
 import io.github.multipaxos.node.identity.Statement.Refused;
 import io.github.multipaxos.node.state.MachineKind;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.Meeting;
 import io.github.multipaxos.spi.PeerMemory;
@@ -149,7 +150,23 @@ final class HandshakeRules extends Handshake {
     return claims
         .supported()
         .whyTooOld(NodeId.of(claims.from()), node.used())
-        .map(detail -> new Refused(RefusalReason.TOO_OLD, detail));
+        .map(detail -> new Refused(RefusalReason.TOO_OLD, detail))
+        .or(() -> checkLowestLevel(claims));
+  }
+
+  /**
+   * Refuses a peer that would stop when this node raises the level (rule M12). The refusal is not
+   * permanent, so the members of that release go on serving while they have a quorum.
+   */
+  private Optional<Refused> checkLowestLevel(Claims claims) {
+    int level = claims.supported().level();
+    return level >= Math.min(LevelRules.SERVED, node.supported().level())
+        ? Optional.empty()
+        : refuse(
+            RefusalReason.UNSUPPORTED_VERSION,
+            ("the release of node %d ends with level %d, and that of node %s needs level %d; stop"
+                    + " all members, and start them with the release of node %3$s")
+                .formatted(claims.from(), level, self.node(), LevelRules.SERVED));
   }
 
   /**

@@ -4,7 +4,7 @@ package io.github.multipaxos.node.identity;
 public enum RefusalReason {
   /** A reason code that this release does not recognize. */
   UNSPECIFIED,
-  /** The two nodes have no protocol version in common. */
+  /** The two nodes have no protocol version in common, or no level at which both serve. */
   UNSUPPORTED_VERSION,
   /** The two nodes belong to different clusters. */
   WRONG_CLUSTER,

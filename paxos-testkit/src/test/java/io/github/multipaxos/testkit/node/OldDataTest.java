@@ -93,6 +93,18 @@ class OldDataTest {
   }
 
   @Test
+  void aMemberThatIsUpgradedAloneLeavesTheMajorityOfAnOlderReleaseAlone() {
+    writeAt(Levels.upTo(13));
+    restart(3, Levels.OWN);
+
+    driver.advance(SETTLED);
+
+    assertThat(driver.await(cluster.node(1).propose(2L))).isEqualTo(2);
+    assertThat(health(3).isReady()).isFalse();
+    assertThat(health(3).reasons().toString()).contains("ends with level 13", "stop all members");
+  }
+
+  @Test
   void aSnapshotWaitsUntilTheLevelIsRaised() {
     writeAt(Levels.upTo(9));
     cluster.kill(2);
