@@ -2,6 +2,7 @@
 @SuppressWarnings("requires-transitive-automatic") // Micrometer has no module descriptor
 module io.github.multipaxos.operations {
   requires transitive io.github.multipaxos.core;
+  requires com.fasterxml.jackson.core;
   requires io.netty.buffer;
   requires io.netty.codec;
   requires io.netty.codec.http;
@@ -9,7 +10,6 @@ module io.github.multipaxos.operations {
   requires io.netty.handler;
   requires io.netty.transport;
   requires org.slf4j;
-  requires static com.fasterxml.jackson.core; // keys that are typed as JSON
   requires static com.google.protobuf;
   requires static info.picocli; // the paxos command
   requires static io.github.multipaxos.codec;

@@ -78,13 +78,9 @@ final class AccessControl {
 
   private static boolean hasSent(Optional<Secret> password, Exchange exchange) {
     String sent = secret(exchange.header("Authorization"));
-    return sent != null && password.isPresent() && matches(password.get(), sent);
-  }
-
-  /** Most clients send a password in UTF-8, and some in ISO 8859-1. */
-  private static boolean matches(Secret password, String sent) {
-    return password.matches(sent.getBytes(StandardCharsets.ISO_8859_1))
-        || password.matches(sent.getBytes(StandardCharsets.UTF_8));
+    return sent != null
+        && password.isPresent()
+        && password.get().matches(sent.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   /** Returns what a request lacks that is not allowed. */

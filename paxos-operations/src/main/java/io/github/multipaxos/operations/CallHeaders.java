@@ -3,8 +3,6 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.port.CallSource.Headers;
 import io.github.multipaxos.text.Values;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -76,15 +74,8 @@ final class CallHeaders {
       throw new IllegalArgumentException(
           KEY + " begins with a quote, but is not one quoted text; send the key without quotes");
     }
-    try {
-      return StandardCharsets.UTF_8
-          .newDecoder()
-          .decode(ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1)))
-          .toString();
-    } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException(
-          KEY + " is not UTF-8; send it in UTF-8, or percent-encode it as in %\"caf%c3%a9\"", e);
-    }
+    return Exchange.utf8(
+        bytes, KEY + " is not UTF-8; send it in UTF-8, or percent-encode it as in %\"caf%c3%a9\"");
   }
 
   private static Duration retentionOf(String header) {

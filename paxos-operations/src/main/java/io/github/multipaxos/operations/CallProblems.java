@@ -33,13 +33,6 @@ final class CallProblems {
           "TOO_LARGE",
           "A request may have 128 KiB with its headers, and 200 headers. Send less at once.");
 
-  static final Problem NO_PARSER =
-      Problem.refused(
-          500,
-          "INTERNAL",
-          "This member cannot read JSON. Add com.fasterxml.jackson.core:jackson-core to its class"
-              + " path, or start it with --add-modules com.fasterxml.jackson.core.");
-
   private CallProblems() {}
 
   static Problem invalid(int status, String detail) {

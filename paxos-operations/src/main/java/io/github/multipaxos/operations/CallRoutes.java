@@ -187,8 +187,6 @@ final class CallRoutes {
     } catch (IllegalArgumentException e) {
       fail(exchange, source, type, CallProblems.invalid(400, String.valueOf(e.getMessage())));
       return;
-    } catch (LinkageError e) {
-      throw new Refusal(CallProblems.NO_PARSER);
     }
     if (type.isCommand() && !threads.beginCommand(exchange)) {
       throw new Refusal(CallProblems.CLOSED);

@@ -1,5 +1,8 @@
 package io.github.multipaxos.operations;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.DateFormatter;
@@ -19,6 +22,7 @@ import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.CharacterCodingException;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -63,6 +67,20 @@ final class Exchange {
     this.session = session;
     if (isLast || !request.protocolVersion().isKeepAliveDefault()) {
       setHeader("Connection", isLast ? "close" : "keep-alive");
+    }
+  }
+
+  /**
+   * Decodes a parameter or a header, which has one character for each byte. A decoder that replaced
+   * malformed bytes would make two different keys equal.
+   *
+   * @throws IllegalArgumentException with the given message if the bytes are not UTF-8
+   */
+  static String utf8(String bytes, String refusal) {
+    try {
+      return UTF_8.newDecoder().decode(ISO_8859_1.encode(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException(refusal, e);
     }
   }
 

@@ -5,8 +5,6 @@ import io.github.multipaxos.port.RowRequest;
 import io.github.multipaxos.port.RowRequest.Action;
 import io.github.multipaxos.port.RowRequest.Format;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -46,7 +44,7 @@ final class RowParameters {
         isReverse(given.get("reverse")),
         limitOf(given.get("limit")),
         formatOf(given.get("format")),
-        RowParameters::json);
+        TypedJson::read);
   }
 
   private static List<String> namesOf(Action action) {
@@ -78,14 +76,7 @@ final class RowParameters {
   /** Each character of a request is one byte, also where a client has not encoded its UTF-8. */
   private static String decode(String encoded) {
     String bytes = URLDecoder.decode(encoded, StandardCharsets.ISO_8859_1);
-    try {
-      return StandardCharsets.UTF_8
-          .newDecoder()
-          .decode(ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1)))
-          .toString();
-    } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException("a parameter is not UTF-8; encode it as that", e);
-    }
+    return Exchange.utf8(bytes, "a parameter is not UTF-8; encode it as that");
   }
 
   static String textOf(byte[] position) {
@@ -128,16 +119,5 @@ final class RowParameters {
       throw new IllegalArgumentException("'limit' is a number of rows, at least 1");
     }
     return text == null ? DEFAULT_LIMIT : (int) Math.min(Long.parseLong(text), Integer.MAX_VALUE);
-  }
-
-  private static @Nullable Object json(String text) {
-    try {
-      return TypedJson.read(text);
-    } catch (LinkageError e) {
-      throw new IllegalStateException(
-          "this member cannot read a key in JSON; add com.fasterxml.jackson.core:jackson-core to its"
-              + " class path, or start it with --add-modules com.fasterxml.jackson.core",
-          e);
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import io.github.multipaxos.PaxosNode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -41,6 +42,7 @@ class ModulePathTest {
           OperationsServer.class,
           PaxosNode.class,
           Logger.class,
+          JsonFactory.class,
           ByteBuf.class,
           Timer.class,
           Channel.class,

@@ -2,8 +2,6 @@ package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.operations.command.file.FileCommands;
 import io.github.multipaxos.operations.command.file.FileCommands.Failure;
-import io.github.multipaxos.operations.json.Json;
-import io.github.multipaxos.text.TextFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +36,7 @@ import picocli.CommandLine.Spec;
     })
 final class CallCommand implements Callable<Integer> {
 
-  /** More than a member takes, also if the input is in UTF-16. */
+  /** More than a member takes. */
   private static final int MAX_INPUT_BYTES = 1 << 20;
 
   private static final char UNDECODABLE = 0xFFFD;
@@ -91,7 +89,7 @@ final class CallCommand implements Callable<Integer> {
     }
     String result = member.call(decoded(name).strip(), content(), headers);
     PrintWriter out = spec.commandLine().getOut();
-    out.println(Json.printable(result.strip()));
+    out.println(result.strip());
     out.flush();
     return 0;
   }
@@ -104,9 +102,7 @@ final class CallCommand implements Callable<Integer> {
     if (input.length > MAX_INPUT_BYTES) {
       throw new Failure(FileCommands.USAGE, "the request is too large; send less at once");
     }
-    // Windows PowerShell saves UTF-16. The member refuses all else that is not UTF-8.
-    boolean isWide = input.length > 0 && Byte.toUnsignedInt(input[0]) >= 0xFE;
-    return isWide ? TextFile.decode(input).getBytes(StandardCharsets.UTF_8) : input;
+    return input;
   }
 
   /** Refuses an argument that the JVM has garbled, because the service would store it so. */

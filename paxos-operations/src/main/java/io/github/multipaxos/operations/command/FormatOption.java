@@ -42,16 +42,15 @@ final class FormatOption {
   }
 
   /** Prints a page, and returns false if nobody reads the output any more. */
-  boolean print(PrintWriter out, HttpResponse<String> page, boolean isTable) {
+  boolean print(PrintWriter out, HttpResponse<String> page) {
     if (!isCsv()) {
-      return RowPaths.print(out, page, isTable);
+      return RowPaths.print(out, page);
     } else if (RowPaths.isTerminal()) {
       String text = page.body().replaceFirst("^" + BYTE_ORDER_MARK, "");
       text.lines().map(TerminalText::line).forEach(out::println);
       return !out.checkError();
     }
-    PrintWriter file = StandardOutput.inUtf8(out);
-    file.print(page.body());
-    return !file.checkError();
+    out.print(page.body());
+    return !out.checkError();
   }
 }

@@ -63,7 +63,7 @@ final class GetCommand implements Callable<Integer> {
       spec.commandLine().getErr().println(TerminalText.line(answer.body().strip()));
       return NO_ROW;
     }
-    format.print(spec.commandLine().getOut(), answer, isText);
+    format.print(spec.commandLine().getOut(), answer);
     return 0;
   }
 }

@@ -9,7 +9,8 @@ import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.Slf4JLoggerFactory;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.nio.charset.Charset;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete.GenerateCompletion;
@@ -85,7 +86,7 @@ public final class PaxosCommand implements Callable<Integer> {
       Signals.take(Termination::onSignal);
     }
     FileOutputStream out = new FileOutputStream(FileDescriptor.out);
-    CommandLine command = commandLine().setOut(new StandardOutput(out, Charset.defaultCharset()));
+    CommandLine command = commandLine().setOut(new PrintWriter(out, false, StandardCharsets.UTF_8));
     System.exit(FileCommands.execute(command, quoteUsersWords(arguments)));
   }
 

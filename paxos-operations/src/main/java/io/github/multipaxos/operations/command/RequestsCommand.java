@@ -1,6 +1,5 @@
 package io.github.multipaxos.operations.command;
 
-import io.github.multipaxos.operations.json.Json;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -28,7 +27,7 @@ final class RequestsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     PrintWriter out = spec.commandLine().getOut();
-    member.list().lines().map(Json::printable).forEach(out::println);
+    member.list().lines().forEach(out::println);
     out.flush();
     return 0;
   }

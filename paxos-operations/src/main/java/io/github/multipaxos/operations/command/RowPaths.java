@@ -2,7 +2,6 @@ package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.operations.command.file.FileCommands;
 import io.github.multipaxos.operations.command.file.FileCommands.Failure;
-import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.text.TerminalText;
 import java.io.Console;
 import java.io.IOException;
@@ -108,8 +107,8 @@ final class RowPaths {
   }
 
   /** Prints an answer, and returns false if nobody reads the output any more. */
-  static boolean print(PrintWriter out, HttpResponse<String> answer, boolean isText) {
-    answer.body().lines().forEach(it -> out.println(isText ? it : Json.printable(it)));
+  static boolean print(PrintWriter out, HttpResponse<String> answer) {
+    answer.body().lines().forEach(out::println);
     return !out.checkError();
   }
 }

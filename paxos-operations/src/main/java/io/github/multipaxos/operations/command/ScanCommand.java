@@ -135,7 +135,7 @@ final class ScanCommand implements Callable<Integer> {
     String next = null;
     do {
       HttpResponse<String> page = member.get(pathAfter(next), isText);
-      if (!isCount && !format.print(out, page, isText)) {
+      if (!isCount && !format.print(out, page)) {
         if (Files.isRegularFile(Path.of("/dev/stdout"))) {
           throw new IOException("cannot write the output, which is incomplete; check its disk");
         }

@@ -26,7 +26,7 @@ final class TablesCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     boolean isText = !member.isJson();
-    RowPaths.print(spec.commandLine().getOut(), member.get("/tables", isText), isText);
+    RowPaths.print(spec.commandLine().getOut(), member.get("/tables", isText));
     return 0;
   }
 }

@@ -1,14 +1,23 @@
 package io.github.multipaxos.operations.json;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.io.SerializedString;
 import io.github.multipaxos.operations.text.TerminalText;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,24 +28,13 @@ public final class Json {
 
   private static final int REPLACEMENT = 0xFFFD;
 
-  /** The command prints UTF-8 in place of ASCII. */
-  private static final boolean IS_OUTPUT_UNICODE =
-      List.of(StandardCharsets.UTF_8, StandardCharsets.US_ASCII).contains(Charset.defaultCharset());
+  /** Up to so many decimal places, a number is written without an exponent. */
+  private static final int MAX_PLAIN_SCALE = 100;
+
+  private static final JsonFactory FACTORY =
+      new JsonFactoryBuilder().characterEscapes(new InvisibleEscapes()).build();
 
   private Json() {}
-
-  /** Returns a line of JSON in ASCII, if the output could not represent all of its characters. */
-  public static String printable(String line) {
-    if (IS_OUTPUT_UNICODE) {
-      return line;
-    }
-    StringBuilder ascii = new StringBuilder();
-    for (int i = 0; i < line.length(); i++) {
-      char next = line.charAt(i);
-      ascii.append(next <= '~' ? String.valueOf(next) : "\\u" + HexFormat.of().toHexDigits(next));
-    }
-    return ascii.toString();
-  }
 
   /**
    * Returns the JSON text of a value.
@@ -44,47 +42,49 @@ public final class Json {
    * @throws IllegalArgumentException if the value contains an object of another type
    */
   public static String of(Object value) {
-    StringBuilder to = new StringBuilder();
-    write(value, to);
-    return to.toString();
+    return of(value, Json::withoutHalves);
   }
 
-  private static void write(@Nullable Object value, StringBuilder to) {
+  /** Returns the JSON text of a value whose names and strings pass through a function. */
+  static String of(@Nullable Object value, UnaryOperator<String> texts) {
+    StringWriter json = new StringWriter();
+    try (JsonGenerator to = FACTORY.createGenerator(json)) {
+      write(value, texts, to);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot write as JSON: " + e.getMessage(), e);
+    }
+    return json.toString();
+  }
+
+  private static void write(@Nullable Object value, UnaryOperator<String> texts, JsonGenerator to)
+      throws IOException {
     if (value instanceof Map<?, ?> map) {
-      writeObject(map, to);
-    } else if (value instanceof Iterable<?> items) {
-      to.append('[');
-      for (Iterator<?> left = items.iterator(); left.hasNext(); ) {
-        write(left.next(), to);
-        to.append(left.hasNext() ? "," : "");
+      to.writeStartObject();
+      for (Map.Entry<?, ?> entry : map.entrySet()) {
+        to.writeFieldName(texts.apply(entry.getKey().toString()));
+        write(entry.getValue(), texts, to);
       }
-      to.append(']');
+      to.writeEndObject();
+    } else if (value instanceof Iterable<?> items) {
+      to.writeStartArray();
+      for (Object item : items) {
+        write(item, texts, to);
+      }
+      to.writeEndArray();
     } else if (value instanceof String text) {
-      writeString(text, to);
+      to.writeString(texts.apply(text));
+    } else if (value instanceof BigDecimal number) {
+      // A negative scale survives only in an exponent.
+      boolean isPlain = number.scale() >= 0 && number.scale() <= MAX_PLAIN_SCALE;
+      to.writeNumber(isPlain ? number.toPlainString() : number.toString());
     } else if (value == null
-        || value instanceof Long
-        || value instanceof Integer
-        || value instanceof Boolean) {
-      to.append(value);
-    } else if ((value instanceof Double || value instanceof Float)
-        && Double.isFinite(((Number) value).doubleValue())) {
-      to.append(value);
+        || value instanceof Boolean
+        || value instanceof BigInteger
+        || (value instanceof Number number && Double.isFinite(number.doubleValue()))) {
+      to.writeRawValue(String.valueOf(value));
     } else {
       throw new IllegalArgumentException("cannot write as JSON: " + value.getClass());
     }
-  }
-
-  private static void writeObject(Map<?, ?> map, StringBuilder to) {
-    to.append('{');
-    String separator = "";
-    for (Map.Entry<?, ?> entry : map.entrySet()) {
-      to.append(separator);
-      writeString(entry.getKey().toString(), to);
-      to.append(':');
-      write(entry.getValue(), to);
-      separator = ",";
-    }
-    to.append('}');
   }
 
   /** Replaces each half of a surrogate pair, which readers such as jq refuse (RFC 7493). */
@@ -124,23 +124,27 @@ public final class Json {
     return value;
   }
 
-  private static void writeString(String text, StringBuilder to) {
-    writeExactly(withoutHalves(text), to);
-  }
+  /** Escapes each character that is not visible, which includes each surrogate. */
+  private static final class InvisibleEscapes extends CharacterEscapes {
+    private static final long serialVersionUID = 1;
 
-  /** Writes a string in quotes, and half of a surrogate pair as an escape. */
-  static void writeExactly(String whole, StringBuilder to) {
-    to.append('"');
-    for (int i = 0; i < whole.length(); i++) {
-      char next = whole.charAt(i);
-      if (next == '"' || next == '\\') {
-        to.append('\\').append(next);
-      } else if ((next < ' ' || next > '~') && !TerminalText.isVisible(next)) {
-        to.append("\\u").append(HexFormat.of().toHexDigits(next)); // also each surrogate
-      } else {
-        to.append(next);
-      }
+    private final int[] ascii = standardAsciiEscapesForJSON();
+
+    InvisibleEscapes() {
+      Arrays.fill(ascii, 0, ' ', ESCAPE_CUSTOM);
+      ascii[0x7F] = ESCAPE_CUSTOM;
     }
-    to.append('"');
+
+    @Override
+    public int[] getEscapeCodesForAscii() {
+      return ascii;
+    }
+
+    @Override
+    public @Nullable SerializableString getEscapeSequence(int unit) {
+      return TerminalText.isVisible(unit)
+          ? null
+          : new SerializedString("\\u" + HexFormat.of().toHexDigits((char) unit));
+    }
   }
 }

@@ -1,8 +1,5 @@
 package io.github.multipaxos.operations.json;
 
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +19,6 @@ public final class PlainJson {
 
   /** The most characters of a number that is read, and the largest exponent of either sign. */
   public static final int MAX_NUMBER = 1000;
-
-  /** Up to so many decimal places, a number is written without an exponent. */
-  private static final int MAX_PLAIN_SCALE = 100;
 
   private PlainJson() {}
 
@@ -46,41 +40,6 @@ public final class PlainJson {
    * @throws IllegalArgumentException if the tree contains an object of another type
    */
   public static String write(@Nullable Object tree) {
-    StringBuilder to = new StringBuilder();
-    write(tree, to);
-    return to.toString();
-  }
-
-  private static void write(@Nullable Object tree, StringBuilder to) {
-    String separator = "";
-    if (tree instanceof Map<?, ?> object) {
-      to.append('{');
-      for (Map.Entry<?, ?> field : object.entrySet()) {
-        Json.writeExactly(field.getKey().toString(), to.append(separator));
-        write(field.getValue(), to.append(':'));
-        separator = ",";
-      }
-      to.append('}');
-    } else if (tree instanceof Iterable<?> array) {
-      to.append('[');
-      for (Object element : array) {
-        write(element, to.append(separator));
-        separator = ",";
-      }
-      to.append(']');
-    } else if (tree instanceof String text) {
-      Json.writeExactly(text, to);
-    } else if (tree instanceof BigDecimal number) {
-      // A negative scale survives only in an exponent.
-      boolean isPlain = number.scale() >= 0 && number.scale() <= MAX_PLAIN_SCALE;
-      to.append(isPlain ? number.toPlainString() : number.toString());
-    } else if (tree == null
-        || tree instanceof Boolean
-        || tree instanceof BigInteger
-        || (tree instanceof Number number && Double.isFinite(number.doubleValue()))) {
-      to.append(tree);
-    } else {
-      throw new IllegalArgumentException("cannot write as JSON: " + tree.getClass());
-    }
+    return Json.of(tree, text -> text);
   }
 }

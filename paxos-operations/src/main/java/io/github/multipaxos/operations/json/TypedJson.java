@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the JSON of a key that a person has typed. Only this class needs Jackson. */
+/** Reads the JSON of a key that a person has typed. */
 public final class TypedJson {
   private static final int MAX_DEPTH = 32;
 

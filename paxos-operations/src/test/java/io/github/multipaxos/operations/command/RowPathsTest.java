@@ -1,13 +1,11 @@
 package io.github.multipaxos.operations.command;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.text.OptionFiles;
 import java.io.BufferedReader;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -69,15 +67,6 @@ class RowPathsTest {
       assertThat(terminal.out()).isEmpty();
       assertThat(terminal.err()).contains("a release without --format");
     }
-  }
-
-  @Test
-  void aFileIsUtf8InEveryLocale() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-    StandardOutput.inUtf8(new StandardOutput(bytes, ISO_8859_1)).append("é€").flush();
-
-    assertThat(bytes.toString(UTF_8)).isEqualTo("é€");
   }
 
   @Test

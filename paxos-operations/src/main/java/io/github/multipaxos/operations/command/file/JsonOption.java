@@ -27,12 +27,9 @@ final class JsonOption {
     return isGiven;
   }
 
-  /**
-   * Returns users' data as one line of JSON, with or without the option. It is in ASCII if the
-   * output has an encoding that could not represent all characters.
-   */
+  /** Returns users' data as one line of JSON, with or without the option. */
   String text(Object value) {
-    return Json.printable(writer.apply(Json.withExactTexts(value)));
+    return writer.apply(Json.withExactTexts(value));
   }
 
   /** Prints an object as one line of JSON if {@code --json} is set. */
