@@ -86,7 +86,6 @@ final class PaxosProperties {
       return new PaxosProperties(scan.apply(isRead), unread);
     }
     Settings settings = scan.apply(key -> !isTest || !TestMember.ignores(key));
-    settings.warnOfNearMisses(warnings);
     PaxosProperties properties = new PaxosProperties(settings, null);
     UnusedSettings.ofApplication(settings, warnings);
     return properties;

@@ -4,16 +4,19 @@ import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -24,6 +27,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.PropertyPlaceholderHelper;
+import org.springframework.util.PropertyPlaceholderHelper.PlaceholderResolver;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -33,7 +37,16 @@ import org.springframework.util.ReflectionUtils;
  */
 final class PropertyScan {
 
-  private static final Pattern OWN = Pattern.compile("(?i)paxos[._].+");
+  /** Spring takes the byte order mark of a properties file for three letters of the first name. */
+  private static final Pattern OWN = Pattern.compile("(\u00EF\u00BB\u00BF)?(?i)paxos[._].+");
+
+  /** What ISO 8859-1 makes of a character of several bytes in UTF-8. */
+  private static final Pattern MISREAD = Pattern.compile("[\\xC2-\\xF4][\\x80-\\xBF]");
+
+  /** The keys in whose values every character counts. */
+  private static final Pattern TEXT =
+      Pattern.compile(".*(password|file|store|bundle|user|cluster|newin|data)");
+
   private static final Pattern LIST =
       Pattern.compile(
           "((?:groups.+)?(?:members|skipcommands|failcalls)|servers|serveaddresses)([0-9]*)");
@@ -122,6 +135,10 @@ final class PropertyScan {
       Set<String> keys = new HashSet<>();
       hidden.add(new LinkedHashMap<>());
       for (String name : namesIn(source)) {
+        if (name.contains("p\0a\0x\0o\0s")) { // as Spring reads a properties file in UTF-16
+          throw new IllegalArgumentException(
+              source.getName() + " is not text in UTF-8; convert it to that encoding");
+        }
         notePrefix(name, source);
         if (OWN.matcher(name).matches()
             && isWanted.test(keyOf(name))
@@ -185,7 +202,7 @@ final class PropertyScan {
 
   /** Returns what all spellings of a key have in common. */
   private static String keyOf(String name) {
-    return name.substring("paxos.".length()).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").substring("paxos".length());
   }
 
   /** Returns the key that the property takes from later sources. */
@@ -220,17 +237,55 @@ final class PropertyScan {
   }
 
   private Object resolved(String name, PropertySource<?> source) {
-    YamlScalars scalars = new YamlScalars(environment, name, Settings.isText(name), warnings);
-    String text = scalars.text(name, source.getProperty(name));
+    Object value = source.getProperty(name);
+    String key = keyOf(name);
+    boolean isPassword = key.endsWith("password");
+    if (value instanceof String written && source.getName().contains(".properties")) {
+      if (MISREAD.matcher(written).find()) {
+        throw new IllegalArgumentException(
+            name
+                + " is in UTF-8, but Spring reads a properties file as ISO 8859-1; write it with"
+                + " Unicode escapes, or in YAML. If a directory of the garbled name holds data, move it first");
+      }
+      // Settings remove the quotes around every other value.
+      value = isPassword ? written.replaceFirst("^([\"'])(.*)\\1\\s*$", "$2") : written;
+    }
+    boolean isText = TEXT.matcher(key).matches();
+    String text = text(name, value, it -> isText, isPassword);
+    // A whole number is a usual part of a name, as in /data/${paxos.id}.
+    Predicate<Object> needsQuotes =
+        it -> isPassword || (isText && (it instanceof Boolean || it instanceof Double));
+    PlaceholderResolver others =
+        other ->
+            environment.getPropertySources().stream()
+                .map(it -> it.getProperty(other))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(it -> text(other, it, needsQuotes, isPassword))
+                .orElse(null);
     try {
-      if (keyOf(name).endsWith("password")) {
+      if (isPassword) {
         // What strict resolution leaves of a placeholder was escaped.
-        String password = STRICT.replacePlaceholders(text, scalars::lookUp);
+        String password = STRICT.replacePlaceholders(text, others);
         return password.matches("(?s).*\\$\\{.*}.*") ? Secret.of(password) : password;
       }
-      return LENIENT.replacePlaceholders(text, scalars::lookUp);
+      return LENIENT.replacePlaceholders(text, others);
     } catch (PlaceholderResolutionException e) {
       return text; // unresolved, or a circle of references; Spring's message would show the value
     }
+  }
+
+  /** YAML reads {@code 010} as 8, {@code 1.10} as 1.1 and {@code no} as false. */
+  private static String text(
+      String name, @Nullable Object value, Predicate<Object> needsQuotes, boolean isSecret) {
+    if ((value instanceof Number || value instanceof Boolean) && needsQuotes.test(value)) {
+      throw new IllegalArgumentException(
+          name
+              + " is text, but was read as a number or a switch; put it in quotes"
+              + (isSecret ? "" : ". A member that has run with it needs \"" + value + "\""));
+    }
+    return value instanceof Collection<?> list
+        ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+        : Objects.toString(value, "");
   }
 }

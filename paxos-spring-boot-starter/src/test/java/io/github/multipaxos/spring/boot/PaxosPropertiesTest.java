@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.SystemEnvironmentPropertySourceEnvironmentPostProcessor;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.MapPropertySource;
@@ -186,7 +189,8 @@ class PaxosPropertiesTest {
           paxos.password: secret        | paxos.password protects nothing
           paxos.data: ~                 | paxos.data has no value
           paxos.serve.password: 0123    | put it in quotes
-          {a: 1.10, paxos.serve.password: "${a}"} | put a in quotes
+          {a: 1.10, paxos.serve.password: "${a}"} | a is text
+          {a: no, paxos.cluster: "${a}"} | a is text, but was read as a number or a switch
           paxos.enabled: perhaps        | paxos.enabled: expected true or false
           paxos: {servers: x, id: 1}    | paxos.id is for a member
           paxos.client.password: secret | paxos.client.password needs paxos.servers
@@ -197,22 +201,61 @@ class PaxosPropertiesTest {
 
   @Test
   void takesWhatYamlLeavesAsItIsMeant() throws IOException {
-    Settings settings = read("paxos: {cluster: 2024, join: yes, id: 1_000}", Map.of()).settings();
+    Settings settings =
+        read("paxos: {cluster: 'a${paxos.id}', join: yes, id: 1_000}", Map.of()).settings();
 
     assertThat(
             Stream.of("cluster", "join", "id")
                 .map(key -> settings.get(key, it -> it).orElseThrow()))
-        .containsExactly("2024", "true", "1000");
+        .containsExactly("a1000", "true", "1000");
   }
 
   @ParameterizedTest
-  @CsvSource({"cluster,2024.10,2024.1", "cluster,no,false", "data,010,8", "id,010,8"})
-  void keepsAValueThatYamlChangesAndWarns(String key, String written, String value)
-      throws IOException {
-    Settings settings = read("paxos." + key + ": " + written, Map.of()).settings();
+  @CsvSource({"cluster,2024.10,2024.1", "cluster,no,false", "data,010,8"})
+  void refusesATextThatYamlMayHaveChanged(String key, String written, String value) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read("paxos." + key + ": " + written, Map.of()))
+        .withMessageContainingAll("paxos." + key, "in quotes", "\"" + value + "\"");
+  }
 
-    assertThat(settings.get(key, it -> it)).contains(value);
-    assertThat(warnings).singleElement().asString().contains("paxos." + key, "'" + value + "'");
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMarkLineEndsAndQuotesChangeNoValue(boolean isYaml) throws IOException {
+    String text =
+        "\uFEFFpaxos.serve.password: 'word'\r\npaxos.data: \"/var/lib/bank\"\r\npaxos.existing: true\r\n";
+
+    Settings settings =
+        isYaml ? read(text, Map.of()).settings() : readProperties(text, StandardCharsets.UTF_8);
+
+    assertThat(settings.secret("serve.password").orElseThrow().reveal()).isEqualTo("word");
+    assertThat(settings.path("data")).contains(Path.of("/var/lib/bank"));
+    assertThat(settings.isOn("existing")).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM"})
+  void refusesPropertiesInUtf16(Charset charset) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> readProperties("paxos.existing=true\r\n", charset))
+        .withMessageStartingWith("application.properties is not text in UTF-8");
+  }
+
+  @Test
+  void refusesAValueThatSpringHasGarbled() throws IOException {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> readProperties("paxos.data=/bänk", StandardCharsets.UTF_8))
+        .withMessageStartingWith("paxos.data is in UTF-8, but Spring reads");
+    assertThat(
+            readProperties("paxos.data=/b\\u00e4nk", StandardCharsets.UTF_8).get("data", it -> it))
+        .contains("/bänk");
+  }
+
+  private Settings readProperties(String text, Charset charset) throws IOException {
+    MockEnvironment environment = new MockEnvironment();
+    new PropertiesPropertySourceLoader()
+        .load("application.properties", new ByteArrayResource(text.getBytes(charset)))
+        .forEach(environment.getPropertySources()::addLast);
+    return PaxosProperties.of(environment, warnings::add).settings();
   }
 
   @Test
@@ -272,24 +315,12 @@ class PaxosPropertiesTest {
   }
 
   @Test
-  void warnsOnceOfWhatIsIgnoredAndNotOfWhatAPlaceholderPassesOn() {
-    MockEnvironment environment =
-        new MockEnvironment()
-            .withProperty("paxos.data", "${PAXOS_DATA_DIR}")
-            .withProperty("paxos.client.group", "orders");
-    Map<String, Object> variables = Map.of("PAXOS_DATA_DIR", "/data", "PAXOS_EXISTS", "true");
-    environment
-        .getPropertySources()
-        .addFirst(new SystemEnvironmentPropertySource("env", variables));
-    List<String> warnings = new ArrayList<>();
-
-    PaxosProperties.of(environment, warnings::add).settings().warnOfNearMisses(warnings::add);
+  void warnsOnceOfASettingWithoutEffect() throws IOException {
+    read("paxos: {data: '${PAXOS_DATA_DIR}', client.group: a}", Map.of("PAXOS_DATA_DIR", "/data"));
 
     assertThat(warnings)
-        .satisfiesExactly(
-            it -> assertThat(it).startsWith("PAXOS_EXISTS is ignored"),
-            it ->
-                assertThat(it)
-                    .startsWith("paxos.client.group has no effect without paxos.servers"));
+        .singleElement()
+        .asString()
+        .startsWith("paxos.client.group has no effect without paxos.servers");
   }
 }
