@@ -14,8 +14,9 @@ import java.util.Set;
  *
  * <p>The syntax is that of picocli, which itself reads only the default charset and takes a byte
  * order mark for a letter: white space separates words, quotes keep them together, {@code #} begins
- * a comment, and {@code @@} stands for a leading {@code @}. A backslash between words, with which a
- * shell continues a line, is ignored.
+ * a comment, and {@code @@} stands for a leading {@code @}. Quotes may also begin after the {@code
+ * =} of a word, as in {@code --data="/a b"}. A backslash between words, with which a shell
+ * continues a line, is ignored.
  */
 public final class OptionFiles {
 
@@ -69,8 +70,18 @@ public final class OptionFiles {
     tokens.quoteChar('\'');
     tokens.commentChar('#');
     while (tokens.nextToken() != StreamTokenizer.TT_EOF) {
-      if (tokens.ttype != StreamTokenizer.TT_WORD || !tokens.sval.equals("\\")) {
-        add(tokens.sval);
+      String word = tokens.sval;
+      boolean isBare = tokens.ttype == StreamTokenizer.TT_WORD;
+      if (isBare && word.endsWith("=")) {
+        int next = tokens.nextToken();
+        if (next == '"' || next == '\'') {
+          word += tokens.sval;
+        } else {
+          tokens.pushBack();
+        }
+      }
+      if (!isBare || !word.equals("\\")) {
+        add(word);
       }
     }
   }

@@ -1,11 +1,7 @@
 package io.github.multipaxos.server;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Stack;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
@@ -155,26 +151,9 @@ public record Flag(
         OptionSpec.builder(name)
             .description(description + (shownDefault == null ? "" : " Default: ${DEFAULT-VALUE}."))
             .defaultValue(shownDefault);
-    if (label.matches("SIZE|TIME|MEMBERS|ADDRESSES")) {
-      option.preprocessor(Flag::joinWords);
-    }
     return (label.isEmpty()
             ? option.type(boolean.class)
             : option.type(String.class).paramLabel(label))
         .build();
-  }
-
-  /**
-   * Joins the words up to the next flag, option file or setting, so that {@code 64 MiB} or a list
-   * needs no quotes.
-   */
-  static boolean joinWords(
-      Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
-    while (words.size() > 1
-        && !words.peek().startsWith("-")
-        && !words.get(words.size() - 2).matches("(?s)[-@].*|[A-Za-z][\\w.-]*=.*")) {
-      words.push(words.pop() + " " + words.pop());
-    }
-    return false;
   }
 }

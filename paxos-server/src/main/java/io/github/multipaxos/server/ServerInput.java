@@ -1,6 +1,5 @@
 package io.github.multipaxos.server;
 
-import io.github.multipaxos.failure.UnresolvedPlaceholderException;
 import io.github.multipaxos.text.Settings;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +7,6 @@ import java.util.Map;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.ArgSpec;
@@ -24,14 +22,7 @@ final class ServerInput {
 
   /** The variables of clients, which are often started from the same shell. */
   private static final String OF_CLIENTS =
-      "PAXOS_(SERVERS|CLIENT_(TTL|GRACE|TIMEOUT|USER|PASSWORD.*))";
-
-  /** Start scripts have these for any port, and obeying them could move or open one. */
-  private static final String OF_SCRIPTS = "PAXOS_(STATUS_)?(PORT|BIND)";
-
-  /** What may be typed without quotes: numbers with their units, or a list of addresses. */
-  private static final String SEVERAL_WORDS =
-      "[^=]*=\\s*(([0-9.]++\\s*+[A-Za-z]*+\\s*+)++|(\\S+:[0-9]++[,\\s]*+)++)";
+      "(?i)PAXOS_(SERVERS|CLIENT_(TTL|GRACE|TIMEOUT|USER|PASSWORD.*))";
 
   private static final Logger LOG = LoggerFactory.getLogger(ServerInput.class);
 
@@ -60,7 +51,7 @@ final class ServerInput {
             .description(
                 "A setting of docs/reference/settings.md, such as election-timeout=2s or"
                     + " serve.max-connections=500. Default: its environment variable, such as"
-                    + " PAXOS_ELECTION_TIMEOUT. With --id or --fleet-self, PAXOS_TRUSTED_NETWORK is ignored, because it may be meant for a client, and the variables for ports and bind addresses are refused.")
+                    + " PAXOS_ELECTION_TIMEOUT. With --id or --fleet-self, PAXOS_TRUSTED_NETWORK is ignored, because it may be meant for a client.")
             .build());
   }
 
@@ -81,7 +72,9 @@ final class ServerInput {
   Settings read(ParseResult parsed, Map<String, String> environment) {
     Settings line = none;
     Settings defaults = none;
-    Map<String, String> variables = new TreeMap<>(environment);
+    Map<String, String> variables = new TreeMap<>();
+    // The first name of an environment file may have a byte order mark, which ASCII cannot decode.
+    environment.forEach((name, it) -> variables.put(name.replaceFirst("^[\uFEFF\uFFFD]+", ""), it));
     for (Flag flag : flags) {
       OptionSpec option = parsed.matchedOption(flag.name());
       if (option != null) {
@@ -101,39 +94,13 @@ final class ServerInput {
     all.refuse(
         it -> it.matches("groups\\..*|generation|lost|spread-leaders|new-in"),
         "is for a host with several groups, and this server has one; leave it out");
-    environment.forEach((name, value) -> requireRead(name, value, all));
-    all.warnOfNearMisses(LOG::warn); // before the defaults, which would count as given
     return all.or(defaults);
-  }
-
-  /** Other programs take such a variable. To obey it now could move a server's data. */
-  private void requireRead(String name, String value, Settings all) {
-    if (name.startsWith("PAXOS_") || !name.matches("(?i)paxos[._-].+")) {
-      return;
-    }
-    String capitals = variable(name.substring("paxos_".length()));
-    Settings given;
-    try {
-      given = none.with(Map.of(capitals, value), "paxos");
-    } catch (IllegalArgumentException e) {
-      LOG.warn("the variable {} is ignored: {}", name, e.getMessage());
-      return;
-    }
-    if (!capitals.matches(OF_CLIENTS + "|" + OF_SCRIPTS)
-        && !given.givenKeys().stream().allMatch(all::has)) {
-      throw new IllegalArgumentException(
-          "a server does not read the variable %s; call it %s, or unset it"
-              .formatted(name, capitals));
-    }
   }
 
   /** Refuses during the parsing, because picocli would quote a password that is left over. */
   private boolean checkAssignment(
       Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
-    int firstWord = words.isEmpty() ? 0 : words.peek().length();
-    Flag.joinWords(words, command, option, info);
     String text = words.isEmpty() ? "" : words.peek().strip();
-    boolean isJoined = !words.isEmpty() && words.peek().length() > firstWord;
     String key = keyOf(text);
     String refusal;
     if (key.matches("(?i).*password")) {
@@ -147,10 +114,6 @@ final class ServerInput {
       refusal = SET + " takes KEY=VALUE, such as election-timeout=2s";
     } else if (text.matches("(?s).*[,\\s][A-Za-z][\\w.-]*=.*")) {
       refusal = "give each setting its own " + SET;
-    } else if (isJoined && (Settings.isText(key) || !text.matches(SEVERAL_WORDS))) {
-      refusal =
-          "%s %s is followed by a word that is no flag; put a value with spaces in quotes"
-              .formatted(SET, key);
     } else {
       return false;
     }
@@ -185,35 +148,6 @@ final class ServerInput {
     return settings;
   }
 
-  private static boolean hasId(Settings line) {
-    return line.has("id") || line.has("fleet.self");
-  }
-
-  /** Returns whether a variable is rather one of the script that has written the command line. */
-  private boolean isPassedOver(String name, String value) {
-    if (name.equals("PAXOS_TRUSTED_NETWORK")) {
-      // What a shell has set for the command must not open the ports of a server.
-      LOG.info("{} is left to the command paxos, because the command line has the id", name);
-      return true;
-    }
-    if (name.matches("PAXOS_.*(PAS+W|SECRET).*|PAXOS_TLS_.*(CERT|KEY).*")) {
-      return false; // to lose one of these would open a port
-    }
-    Settings given;
-    try {
-      given = none.with(Map.of(name, value), "paxos");
-    } catch (UnresolvedPlaceholderException e) {
-      throw e;
-    } catch (IllegalArgumentException e) {
-      LOG.warn("a variable is ignored: {}", e.getMessage());
-      return true;
-    }
-    given.refuse(
-        key -> name.matches(OF_SCRIPTS),
-        "may be meant for a script, because the command line has the id; give it as a flag, or unset it");
-    return false;
-  }
-
   private Settings withVariables(Settings line, Map<String, String> variables) {
     List<String> likePassword =
         variables.keySet().stream()
@@ -225,21 +159,14 @@ final class ServerInput {
     if (bootstrap != null) {
       settings = settings.or(none.with(prefix + "_BOOTSTRAP", "bootstrap", bootstrap));
     }
-    variables.keySet().removeIf(name -> !name.startsWith("PAXOS_") || name.matches(OF_CLIENTS));
-    if (hasId(line)) {
-      variables.entrySet().removeIf(it -> isPassedOver(it.getKey(), it.getValue()));
+    variables.keySet().removeIf(name -> name.matches(OF_CLIENTS));
+    // What a shell has set for the command must not open the ports of a server.
+    if ((line.has("id") || line.has("fleet.self"))
+        && variables.remove("PAXOS_TRUSTED_NETWORK") != null) {
+      LOG.info(
+          "PAXOS_TRUSTED_NETWORK is left to the command paxos, because the command line has the id");
     }
-    // The command reads these two as well, so they apply only where they protect something.
-    String ofPage = takePassword(variable("status.password"), variables);
-    String ofStore = takePassword(variable("tls.key-store-password"), variables);
     settings = settings.or(none.with(variables, "paxos"));
-    if (ofPage != null && (settings.has("status.listen") || settings.has("status-port"))) {
-      settings = settings.or(none.with(Map.of(variable("status.password"), ofPage), "paxos"));
-    }
-    if (ofStore != null && !ofStore.isEmpty() && settings.has("tls")) {
-      settings =
-          settings.or(none.with(Map.of(variable("tls.key-store-password"), ofStore), "paxos"));
-    }
     if (!likePassword.isEmpty()
         && settings.givenKeys().stream().noneMatch(it -> it.matches("(serve\\.)?password.*"))) {
       throw new IllegalArgumentException(
@@ -247,14 +174,5 @@ final class ServerInput {
               .formatted(prefix, String.join(" or ", likePassword)));
     }
     return settings;
-  }
-
-  /** Removes the variable of a password, which comes before the variable of its file. */
-  private static @Nullable String takePassword(String name, Map<String, String> variables) {
-    String password = variables.remove(name);
-    if (password != null && !password.isEmpty() && variables.remove(name + "_FILE") != null) {
-      LOG.warn("{}_FILE is ignored, because {} gives the password", name, name);
-    }
-    return password;
   }
 }

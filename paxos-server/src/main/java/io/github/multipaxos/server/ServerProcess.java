@@ -88,7 +88,7 @@ public final class ServerProcess {
     }
     return unmatched.getUnmatched().stream().anyMatch(word -> word.startsWith("@"))
         ? "; the option file does not exist or cannot be read"
-        : "; see --help. A setting without a flag takes --set KEY=VALUE";
+        : "; see --help. A setting without a flag takes --set KEY=VALUE, and a value with spaces goes in quotes";
   }
 
   /** Replaces the option files among the arguments, which picocli keeps in reverse order. */

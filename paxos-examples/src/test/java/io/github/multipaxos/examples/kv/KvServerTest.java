@@ -12,7 +12,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Tests the command line of the server and its error messages. */
@@ -124,9 +124,8 @@ class KvServerTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "data=d;prod.opts                           | is followed by a word",
+        "data=d;prod.opts                           | Unmatched argument",
         "data=d existing=true                       | its own --set",
-        "election-timeout=2s;status.password;secret | is followed by a word",
         "election-timeout=2s status.password=secret | its own --set",
         "client.password=secret                     | the variable KV_PASSWORD"
       })
@@ -139,34 +138,25 @@ class KvServerTest {
   }
 
   @Test
-  void takesUnitsAndListsWithoutQuotes() throws IOException {
-    CommandLine line = KvServer.commandLine();
-    line.parseArgs(
-        "--id=1 --data=d --set members=1=a:1, 2=b:1 3=c:1 --set election-timeout=1.5 s --trusted-network"
-            .split(" ", 0));
+  void refusesAValueWithSpacesThatHasNoQuotes() {
+    assertThat(run("--members", "1=a:1,", "2=b:1")).isEqualTo(2);
+    assertThat(run("--set", "tick=2s", "status.password", "secret")).isEqualTo(2);
 
-    ServerOptions options = line.<KvServer>getCommand().options(Map.of());
-
-    assertThat(options.members().ids()).hasSize(3);
-    assertThat(options.config().electionTimeout()).hasMillis(1500);
+    assertThat(err.toString()).contains("'2=b:1'", "in quotes").doesNotContain("secret");
   }
 
-  @Test
-  void prefersTheVariableOfTheStatusPasswordToThatOfItsFile() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"\uFEFF", "\uFFFD\uFFFD\uFFFD"})
+  void readsAnEnvironmentFileAsWindowsSavesIt(String mark) throws IOException {
     CommandLine line = KvServer.commandLine();
-    line.parseArgs("--id=1", "--members=1=a:1", "--data=d", "--status-port=0");
-    Path file = Files.writeString(scratch.resolve("password"), "file");
-    Map<String, String> both =
-        Map.of(
-            "PAXOS_STATUS_PASSWORD",
-            "of the variable",
-            "PAXOS_STATUS_PASSWORD_FILE",
-            file.toString());
+    line.parseArgs("--id=1", "--members=1=a:1");
+    Map<String, String> variables =
+        Map.of(mark + "KV_PASSWORD", "word\r", "PAXOS_DATA", "\"/var/lib/kv\"\r");
 
-    ServerOptions options = line.<KvServer>getCommand().options(both);
+    ServerOptions options = line.<KvServer>getCommand().options(variables);
 
-    assertThat(options.settings().secret("status.password").map(Secret::reveal))
-        .contains("of the variable");
+    assertThat(options.password().map(Secret::reveal)).contains("word");
+    assertThat(options.settings().path("data")).contains(Path.of("/var/lib/kv"));
   }
 
   @Test
@@ -174,15 +164,15 @@ class KvServerTest {
     Path file = scratch.resolve("options");
     Files.writeString(
         file,
-        "\uFEFF--id 1\r\n--data d\r\n--members\r\n  1 = a:1,\r\n  2=b:1\r\n--snapshot-every=64 MB"
-            + " --upgrade-delay 5m --durability UNSAFE_NO_SYNC",
-        StandardCharsets.UTF_16LE);
+        "\uFEFF--id 1\r\n--data=\"/a b\"\r\n--members\r\n  '1 = a:1, 2=b:1'\r\n--snapshot-every='64 MB'"
+            + " --upgrade-delay 5m --durability UNSAFE_NO_SYNC");
 
     CommandLine line = KvServer.commandLine();
     line.parseArgs("@" + file);
     ServerOptions options = line.<KvServer>getCommand().options(Map.of());
 
     assertThat(options.members()).hasToString("1=a:1,2=b:1");
+    assertThat(options.settings().path("data")).contains(Path.of("/a b"));
     assertThat(options.config().snapshotBytes()).isEqualTo(64 << 20);
     assertThat(options.config().upgradeDelay()).hasMinutes(5);
     assertThat(FileLogOptions.DEFAULT.with(options.settings()).durability())

@@ -338,18 +338,8 @@ class CoordinationServerTest {
   }
 
   @Test
-  void refusesAPlaceholderInAVariableButIgnoresAnotherMistake() throws IOException {
-    String[] line = {"--id=1", "--data=d", "--members=1=a:7001"};
-
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> read(Map.of("PAXOS_HEARTBEAT", "${BEAT}"), line))
-        .withMessageContaining("PAXOS_HEARTBEAT");
-    assertThat(read(Map.of("PAXOS_HEARTBEAT", " "), line)).isNotNull();
-  }
-
-  @Test
   void aFlagOrAnOptionFileOverridesAVariable() throws IOException {
-    Path file = Files.writeString(directory.resolve("options"), "--set electionTimeout = 4 s\r\n");
+    Path file = Files.writeString(directory.resolve("options"), "--set electionTimeout='4 s'\r\n");
     Map<String, String> variables =
         Map.of(
             "PAXOS_ELECTION_TIMEOUT", "2s",
@@ -366,18 +356,13 @@ class CoordinationServerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"paxos_cluster", "paxos.cluster", "Paxos-Cluster"})
-  void refusesAVariableThatItWouldPassOverForItsSpelling(String name) throws IOException {
-    Map<String, String> variables = Map.of(name, "x", "paxos_home", "/opt", "paxos_id", "7");
+  void readsAVariableInEverySpelling(String name) throws IOException {
     String line = "--id=1 --data=d --members=" + members;
 
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> read(variables, line.split(" ", 0)))
-        .withMessageContainingAll(name, "call it PAXOS_CLUSTER");
-    assertThat(
-            read(variables, (line + " --cluster=y").split(" ", 0))
-                .settings()
-                .get("cluster", it -> it))
-        .contains("y");
+    ServerOptions options = read(Map.of(name, "x", "paxos_id", "7"), line.split(" ", 0));
+
+    assertThat(options.settings().get("cluster", it -> it)).contains("x");
+    assertThat(options.settings().get("id", it -> it)).contains("1");
   }
 
   @Test
@@ -391,7 +376,7 @@ class CoordinationServerTest {
             "PAXOS_DATA",
             "d",
             "PAXOS_STATUS_PASSWORD",
-            "");
+            "of the command");
 
     assertThat(read(variables, words("")).trustsClients()).isFalse();
     assertThat(read(variables, "--members=" + members).trustsClients()).isTrue();
@@ -412,12 +397,8 @@ class CoordinationServerTest {
   void aWholeCommandLineStartsBesideTheVariablesOfItsScript() throws IOException {
     Map<String, String> variables =
         Map.of(
-            "PAXOS_SERVER_OPTS",
+            "PAXOS_JAVA_OPTS",
             "-Xmx1g",
-            "PAXOS_TLS_DIR",
-            "/x",
-            "PAXOS_JOIN",
-            "",
             "PAXOS_PORT",
             "7001",
             "PAXOS_CLIENT_PASSWORD",
@@ -427,7 +408,8 @@ class CoordinationServerTest {
 
     ServerOptions options = read(variables, words("--port=7001"));
 
-    assertThat(options.settings().givenKeys()).doesNotContain("join", "status.password");
+    assertThat(options.settings().has("status.listen")).isFalse();
+    assertThat(options.password()).isEmpty();
   }
 
   @ParameterizedTest
@@ -449,7 +431,7 @@ class CoordinationServerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "PAXOS_BIND,127.0.0.1",
+    "PAXOS_JOIN,''",
     "PAXOS_TLS_CERT,a",
     "PAXOS_ADMIN_PASSWORD,word",
     "PAXOS_SERVE_PASSWORD,''",
