@@ -892,7 +892,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
             key -> key.startsWith("fleet."),
             "needs a host; give the settings to PaxosHost.builder(), and start this node as its"
                 + " main()");
-        given.warnOfNearMisses(EventLogger::warn); // may explain a missing one
       }
       var checked = options(); // so that a missing one is reported before any warning
       Settings all = given == null ? Settings.of(Map.of()) : given;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,13 +51,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Settings {
 
-  /** A byte order mark, also as {@link Properties#load(java.io.InputStream)} misreads it. */
-  private static final Pattern MARK = Pattern.compile("^(\uFEFF|\u00EF\u00BB\u00BF)");
+  /** A byte order mark, also as ISO 8859-1 and as ASCII misread it. */
+  private static final Pattern MARK = Pattern.compile("^(\uFEFF|\u00EF\u00BB\u00BF|\uFFFD{3})");
+
+  /** What shells, images and units put before a name and its value. The group is that name. */
+  private static final Pattern AFTER_LEAD_IN =
+      Pattern.compile(
+          "(?:(?i:export|setenv|setx?|environment|env|declare|readonly|-[ex])(?=[\\s:=])|-D|[-\\s\"'$:=])++"
+              + "([\\w.\\[\\]-]{1,200}+)[\"'\\s:=]++\\S");
+
+  /** The variables of which the log has said that they are ignored. */
+  private static final Set<String> IGNORED = ConcurrentHashMap.newKeySet();
 
   private static final Pattern QUOTED = Pattern.compile("([\"'])(.*)\\1", Pattern.DOTALL);
 
   private final Map<String, Given> byKey = new TreeMap<>();
-  private final List<NearMiss> nearMisses = new ArrayList<>();
   private final SettingKeys keys;
   private final UnaryOperator<String> names;
 
@@ -91,7 +100,6 @@ public final class Settings {
   private Settings copy() {
     Settings copy = new Settings(keys, names);
     copy.byKey.putAll(byKey);
-    copy.nearMisses.addAll(nearMisses);
     return copy;
   }
 
@@ -125,9 +133,8 @@ public final class Settings {
   /**
    * Returns the settings whose keys begin with a prefix, and ignores other keys. It also ignores
    * the variables that Kubernetes sets for a Service, and variables that resemble no setting, such
-   * as {@code PAXOS_HOME}. It logs a warning for a variable that {@linkplain #warnOfNearMisses
-   * seems to mean a setting}. Members may have a key each: {@code members[0]} with {@code
-   * id=host:port}, or {@code members.1} with {@code host:port}.
+   * as {@code PAXOS_HOME}. It names each of the latter in the log. Members may have a key each:
+   * {@code members[0]} with {@code id=host:port}, or {@code members.1} with {@code host:port}.
    *
    * @param values a map or {@link Properties}. Values count as their text; a collection counts as a
    *     list with commas, and the keys of a nested map continue the outer key, as in YAML. A {@link
@@ -143,15 +150,8 @@ public final class Settings {
             && (start.startsWith(prefix)
                 || values.keySet().stream().anyMatch(it -> String.valueOf(it).startsWith(start))
                 || values.equals(System.getenv()));
-    Settings settings =
-        forProgram(List.of(), key -> areVariables ? start + variable(key) : key)
-            .with(values, prefix);
-    settings.warnOfNearMisses(Settings::log);
-    return settings;
-  }
-
-  private static void log(String warning) {
-    AsyncLogger.of(Settings.class).warn("{}", warning);
+    return forProgram(List.of(), key -> areVariables ? start + variable(key) : key)
+        .with(values, prefix);
   }
 
   static String variable(String key) {
@@ -193,7 +193,6 @@ public final class Settings {
     List<String> taken = byKey.keySet().stream().map(SettingKeys::family).toList();
     int below = 1 + byKey.values().stream().mapToInt(Given::rank).max().orElse(0);
     Settings settings = copy();
-    settings.nearMisses.addAll(fallback.nearMisses);
     fallback.byKey.forEach(
         (key, given) -> {
           if (!taken.contains(SettingKeys.family(key))) {
@@ -248,33 +247,55 @@ public final class Settings {
   }
 
   /**
-   * Reads a properties file, which may be any {@link TextFile}; see {@link #of(Map, String)}.
+   * Reads a properties file in UTF-8; see {@link #of(Map, String)}. A byte order mark does not
+   * count, nor do the quotes around a value, even around a password.
    *
    * <p>It ignores environment variables. To let them override the file, write {@code
    * Settings.of(System.getenv(), "paxos").or(Settings.read(file, ""))}.
    *
-   * @throws IOException if the file cannot be read
+   * @throws IOException if the file cannot be read, or has another encoding
+   * @throws IllegalArgumentException also if a setting follows a word such as {@code export}, or
+   *     has the letters of its prefix in another order
    */
   public static Settings read(Path file, String prefix) throws IOException {
-    return read(file, prefix, Settings::log);
-  }
-
-  static Settings read(Path file, String prefix, Consumer<String> log) throws IOException {
     Settings settings = of(Map.of());
-    Pattern own = beginningWith(prefix);
     try {
       new Properties() {
         @Override
         public synchronized @Nullable Object put(Object name, Object value) {
-          settings.add(own, name.toString(), value, false); // also sees a key that is repeated
+          // This method also sees a key that is repeated.
+          settings.addLine(prefix, name.toString(), value.toString());
           return null;
         }
       }.load(new StringReader(TextFile.read(file)));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }
-    settings.warnOfNearMisses(it -> log.accept(file + ": " + it));
     return settings;
+  }
+
+  /** Refuses a setting that the prefix would hide, because its line may protect data or a port. */
+  private void addLine(String prefix, String name, String text) {
+    Pattern own = beginningWith(prefix);
+    Matcher lead = AFTER_LEAD_IN.matcher(name + " " + text);
+    String meant = lead.lookingAt() ? lead.group(1) : name;
+    String start = meant.replaceFirst("[-_.].*", "");
+    Matcher rest = (isPermutation(start, prefix) ? beginningWith(start) : own).matcher(meant);
+    if (!own.matcher(name).matches() && rest.matches() && keys.find(rest.group(1)).isPresent()) {
+      throw new IllegalArgumentException(
+          "the line with %s would be ignored; begin it with the prefix '%s', or remove it"
+              .formatted(meant, prefix));
+    }
+    Matcher quoted = QUOTED.matcher(text.strip());
+    boolean isQuotedPassword = Values.letters(name).endsWith("password") && quoted.matches();
+    add(own, name, isQuotedPassword ? quoted.group(2) : text, false);
+  }
+
+  private static boolean isPermutation(String word, String prefix) {
+    return word.matches("[A-Za-z]+")
+        && Arrays.equals(
+            Values.letters(word).chars().sorted().toArray(),
+            Values.letters(prefix).chars().sorted().toArray());
   }
 
   /** Returns all keys, without a prefix. */
@@ -295,9 +316,6 @@ public final class Settings {
           "member " + name + " is on a line of its own; end the line before it with a backslash");
     }
     Matcher own = prefix.matcher(name);
-    if (!own.matches() && !mayBeVariable) {
-      NearMiss.ofLine(name + " " + text, prefix, keys).ifPresent(nearMisses::add);
-    }
     if (!own.matches() || name.isEmpty() || name.startsWith("#")) {
       return;
     }
@@ -316,18 +334,9 @@ public final class Settings {
           "a key is unknown and has no value; write each setting as key=value on one line");
     } else if (!mayBeVariable || !ForeignVariables.isUnrelated(name, own.group(1), keys)) {
       throw unknown(name, own.group(1));
-    } else {
-      NearMiss.ofVariable(name, own.group(1), keys).ifPresent(nearMisses::add);
+    } else if (IGNORED.add(name)) {
+      AsyncLogger.of(Settings.class).warn("the variable {} is no setting, and is ignored", name);
     }
-  }
-
-  /**
-   * Returns whether every character of a setting counts, so that YAML must not read it as a number.
-   *
-   * @param key in any spelling
-   */
-  public static boolean isText(String key) {
-    return Values.letters(key).matches(".*(password|file|store|bundle|user|cluster|newin|data)");
   }
 
   private void put(String key, Given given) {
@@ -481,16 +490,6 @@ public final class Settings {
   }
 
   /**
-   * Warns of each variable or line that was ignored, although it seems to mean a setting that is
-   * not given, such as {@code PAXOS_CLUSTER_NAME}. Each is reported once, also among the copies of
-   * these settings. {@link #of}, {@link #read} and the start of a node or a client call this
-   * method.
-   */
-  public void warnOfNearMisses(Consumer<String> log) {
-    nearMisses.forEach(it -> it.tell(this, log));
-  }
-
-  /**
    * Like {@link #refuse}, but logs a message for each key, where ignoring it does no harm. Leaves
    * out the variables that the command {@code paxos} reads too.
    */
@@ -575,7 +574,8 @@ public final class Settings {
 
   /**
    * Returns a password, which is given under its key, or in the file that the key with the suffix
-   * {@code -file} names. Quotes and spaces belong to it, and so does all that a file's line has.
+   * {@code -file} names. Spaces belong to it, and so do quotes, except in a file of {@linkplain
+   * #read settings}.
    *
    * @param key such as {@code status.password}
    * @throws IllegalArgumentException if both keys are given, or if the password cannot be read or,
@@ -598,7 +598,6 @@ public final class Settings {
       throw new IllegalArgumentException(
           nameOf(key) + " and " + nameOf(fileKey) + " are both given; remove one of them");
     }
-    // The name may be that of a variable which the JDK could not decode.
     String name = nameOf(text.isPresent() ? key : fileKey);
     try {
       Optional<Secret> secret =

@@ -125,6 +125,58 @@ class SettingsTest {
     assertThat(settings.get("election-timeout", Values::duration)).contains(Duration.ofSeconds(2));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\"", "'"})
+  void aMarkLineEndsAndQuotesChangeNoValue(String quote) throws IOException {
+    String text =
+        "\uFEFFpaxos.existing=|true|\r\npaxos.data=|/var/lib/bank|\r\npaxos.password=|a'b|\r\n";
+
+    Settings settings = read(text.replace("|", quote), "paxos");
+
+    assertThat(settings.isOn("existing")).isTrue();
+    assertThat(settings.path("data")).contains(Path.of("/var/lib/bank"));
+    assertThat(settings.secret("password").map(Secret::reveal)).contains("a'b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\uFEFF", "\uFFFD\uFFFD\uFFFD"})
+  void aMarkHidesNoVariableInAnyLocale(String mark) {
+    assertThat(Settings.of(Map.of(mark + "PAXOS_EXISTING", "true\r"), "paxos").isOn("existing"))
+        .isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "export PAXOS_PASSWORD=secret",
+        "\uFEFF  export\tPAXOS_EXISTING=\"secret\"\r",
+        "SET PAXOS_PASSWORD=secret",
+        "declare -x PAXOS_PASSWORD=secret",
+        "ENV PAXOS_PASSWORD secret",
+        "Environment=\"PAXOS_PASSWORD=secret\"",
+        "$env:PAXOS_PASSWORD = 'secret'",
+        "- PAXOS_PASSWORD=secret",
+        "-DPAXOS_PASSWORD=secret",
+        "--PAXOS_PASSWORD=secret",
+        "\"PAXOS_PASSWORD\": \"secret\"",
+        "paxso.existing=secret"
+      })
+  void refusesASettingThatThePrefixWouldHide(String line) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(line + "\nPAXOS_ID=1", "paxos"))
+        .withMessageContainingAll("node.properties: the line with", "the prefix 'paxos'")
+        .withMessageNotContaining("secret");
+  }
+
+  @Test
+  void ignoresTheLinesOfOthers() throws IOException {
+    String lines =
+        "export PAXOS_HOME=/opt\nname=paxos.id\nenv=paxos-cluster\n# export PAXOS_ID=1\nexport\n"
+            + "shop.id=1\npaxos2.id=2";
+
+    assertThat(read(lines, "paxos").givenKeys()).isEmpty();
+  }
+
   @Test
   void readsTheObjectsOfYaml() {
     Map<String, Object> node = Map.of("members", List.of("1=a:1", "2=b:1"), "id", 2);
@@ -262,7 +314,8 @@ class SettingsTest {
     assertThatThrownBy(() -> Settings.of(Map.of(key, "a", key + "-file", file)).secret(key))
         .hasMessageContaining("both given");
     assertThatThrownBy(() -> Settings.of(Map.of(key + "-file", "hunter2")).secret(key))
-        .hasMessage("status.password-file: the password file does not exist; check its path");
+        .hasMessage(
+            "status.password-file: the password file does not exist; check its path");
   }
 
   @ParameterizedTest

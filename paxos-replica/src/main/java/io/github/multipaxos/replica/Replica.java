@@ -318,15 +318,14 @@ public final class Replica<S, C, R> implements AutoCloseable {
         key -> key.equals(DevelopmentSettings.KEY) && DevelopmentSettings.isOn(settings),
         "is not for a witness, because no member may join a member in development; remove it");
     Consumer<String> log = AsyncLogger.of(Replica.class)::warn;
-    requirePlace(settings, log);
+    requirePlace(settings);
     UnusedSettings.ofApplication(settings, log);
     settings.warn(
         "serve.listen"::equals, "has no effect, because a witness serves no clients", log);
     WitnessHost.run(name, settings, List.of(groups));
   }
 
-  private static void requirePlace(Settings settings, Consumer<String> log) {
-    settings.warnOfNearMisses(log); // may explain a missing one
+  private static void requirePlace(Settings settings) {
     String peers = settings.has("join-as") ? "join-as" : "members";
     boolean needsOnlyData = settings.has("fleet") || DevelopmentSettings.isOn(settings);
     for (String key : needsOnlyData ? List.of("data") : List.of("id", peers, "data")) {
@@ -347,7 +346,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
       boolean servesAtOnce)
       throws IOException {
     Consumer<String> log = AsyncLogger.of(Replica.class)::warn;
-    requirePlace(settings, log);
+    requirePlace(settings);
     if (DevelopmentSettings.isOn(settings)) {
       DevelopmentSettings.check(settings); // before the port's own check asks for TLS
     }

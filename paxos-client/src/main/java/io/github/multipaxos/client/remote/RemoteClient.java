@@ -165,7 +165,6 @@ public final class RemoteClient {
      * @throws IllegalArgumentException if a value is invalid
      */
     public Builder<C, R, E> settings(Settings settings) throws IOException {
-      settings.warnOfNearMisses(AsyncLogger.of(RemoteClient.class)::warn);
       var unused = settings.get("servers", this::seeds);
       seedsSetting = settings.nameOf("servers");
       var unusedGroup = settings.get("client.group", this::group);

@@ -36,7 +36,6 @@ public final class UnusedSettings {
    * @param lease the duration of leases, which may have been set in code
    */
   public static void ofMember(Settings settings, Duration lease, Consumer<String> log) {
-    settings.warnOfNearMisses(log);
     ofStatusPort(settings);
     boolean hasLeases =
         !lease.isZero()
