@@ -1,19 +1,14 @@
 package io.github.multipaxos.text;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +21,6 @@ public final class Secret {
   /** The empty password. */
   public static final Secret EMPTY = new Secret("");
 
-  private static final int MAX_FILE_BYTES = 64 << 10;
   private static final char UNDECODABLE = 0xFFFD;
 
   private static final Pattern USER_INFO = Pattern.compile("(?<=://).*@|(?<=')[^' ]*:[^' ]*@");
@@ -47,30 +41,18 @@ public final class Secret {
   }
 
   /**
-   * Returns the password in the first line of a file in UTF-8 or UTF-16.
+   * Returns the password in the first line of a file in UTF-8.
    *
    * @throws IOException if the file cannot be read, or has another encoding
    */
   public static Secret fromFile(Path file) throws IOException {
-    byte[] bytes;
-    try (InputStream in = Files.newInputStream(file)) {
-      bytes = in.readNBytes(MAX_FILE_BYTES + 1);
-    } catch (NoSuchFileException e) {
-      // Someone may have given the password in place of its file, so the cause is left out too.
+    if (!Files.exists(file)) { // Someone may have given the password in place of its file.
       Path directory = file.getParent();
       String name = directory != null && Files.isDirectory(directory) ? " " + file : "";
-      throw new IOException("the password file" + name + " does not exist; check its path");
-    } catch (AccessDeniedException e) {
-      throw new IOException("cannot read the password file " + file + ": permission denied", e);
-    } catch (IOException e) {
-      String name = Files.exists(file) ? " " + file + ": " + e.getMessage() : "";
-      throw new IOException("cannot read the password file" + name + "; check its path");
+      throw new IOException(
+          "the password file" + name + " does not exist or cannot be reached; check its path");
     }
-    String origin = "the password file " + file;
-    if (bytes.length > MAX_FILE_BYTES) {
-      throw new IOException(origin + " is larger than 64 KiB; check its path");
-    }
-    return of(decode(bytes, origin).lines().findFirst().orElse(""));
+    return of(TextFile.read(file).lines().findFirst().orElse(""));
   }
 
   /**
@@ -94,31 +76,13 @@ public final class Secret {
     if (refusal.isPresent()) {
       throw new IOException(refusal.get());
     }
-    return Optional.of(of(text.indexOf(UNDECODABLE) < 0 ? text : undecoded(variable)));
-  }
-
-  /**
-   * Reads a variable as UTF-8. Without a locale, as in most containers, the JDK replaces all that
-   * is not ASCII. Linux still has the bytes.
-   */
-  private static String undecoded(String variable) throws IOException {
-    String origin = "the environment variable " + variable;
-    Path own = Path.of("/proc/self/environ");
-    String all = Files.isReadable(own) ? Files.readString(own, ISO_8859_1) : "";
-    String entry =
-        Stream.of(all.split("\0", -1))
-            .filter(it -> it.startsWith(variable + "="))
-            .findFirst()
-            .orElseThrow(
-                () -> new IOException(origin + " cannot be decoded; set LC_ALL to a UTF-8 locale"));
-    return decode(entry.substring(variable.length() + 1).getBytes(ISO_8859_1), origin);
-  }
-
-  private static String decode(byte[] bytes, String origin) throws IOException {
-    return TextFile.decodeUnicode(bytes)
-        .filter(text -> text.indexOf(0) < 0)
-        .orElseThrow(
-            () -> new IOException(origin + " is not text in UTF-8; save it in that encoding"));
+    if (text.indexOf(UNDECODABLE) >= 0) { // Without a locale, the JDK replaces all but ASCII.
+      throw new IOException(
+          variable
+              + " cannot be decoded; write it in UTF-8 and set LC_ALL=C.UTF-8, or give the password"
+              + " in a file");
+    }
+    return Optional.of(of(text));
   }
 
   /**

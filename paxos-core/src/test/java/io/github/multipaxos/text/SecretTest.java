@@ -1,8 +1,6 @@
 package io.github.multipaxos.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,10 +34,8 @@ class SecretTest {
             .extracting(Secret::reveal)
             .containsOnly(PASSWORD);
       }
-      assertThat(fromFile(MARK + PASSWORD + end, UTF_16LE).reveal()).isEqualTo(PASSWORD);
-      assertThat(fromFile(MARK + PASSWORD + end, UTF_16BE).reveal()).isEqualTo(PASSWORD);
     }
-    assertThat(fromFile("Bonn \nsecond line", UTF_16LE).reveal()).isEqualTo("Bonn ");
+    assertThat(fromFile("Bonn \nsecond line", UTF_8).reveal()).isEqualTo("Bonn ");
     assertThat(Secret.from(null, "NAME", Map.of())).isEmpty();
   }
 
@@ -48,7 +44,6 @@ class SecretTest {
     assertThatThrownBy(() -> fromFile("Köln", ISO_8859_1))
         .hasMessageContaining("not text in UTF-8");
     assertThatThrownBy(() -> fromFile("Bo\0nn", UTF_8)).hasMessageContaining("not text in UTF-8");
-    assertThatThrownBy(() -> fromFile("a".repeat(70_000), UTF_8)).hasMessageContaining("64 KiB");
     Map<String, String> lossy = Map.of("NEVER_SET", "K" + Character.toString(0xFFFD) + "ln");
     assertThatThrownBy(() -> Secret.from(null, "NEVER_SET", lossy))
         .hasMessageContaining("NEVER_SET cannot be decoded");
@@ -69,7 +64,7 @@ class SecretTest {
   void staysOutOfTexts() {
     assertThat(Secret.of("hunter2").toString()).doesNotContain("hunter2");
     assertThatThrownBy(() -> Secret.fromFile(Path.of("hunter2")))
-        .hasMessage("the password file does not exist; check its path")
+        .hasMessage("the password file does not exist or cannot be reached; check its path")
         .hasNoCause();
     assertThatThrownBy(() -> Secret.fromFile(directory.resolve("missing")))
         .hasMessageContaining("missing does not exist");

@@ -315,7 +315,7 @@ class SettingsTest {
         .hasMessageContaining("both given");
     assertThatThrownBy(() -> Settings.of(Map.of(key + "-file", "hunter2")).secret(key))
         .hasMessage(
-            "status.password-file: the password file does not exist; check its path");
+            "status.password-file: the password file does not exist or cannot be reached; check its path");
   }
 
   @ParameterizedTest

@@ -8,10 +8,12 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads plain text and option files. */
 class TextFileTest {
@@ -19,20 +21,28 @@ class TextFileTest {
   @TempDir private Path scratch;
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8, false",
-    "UTF-8, true",
-    "UTF-16LE, true",
-    "UTF-16LE, false",
-    "UTF-16BE, true",
-    "UTF-16BE, false",
-    "windows-1252, false"
-  })
-  void readsEveryEncodingAndLineBreak(String charset, boolean hasMark) throws IOException {
-    String text = (hasMark ? "\uFEFF" : "") + "a\r\né\rb\n";
-    Path file = Files.writeString(scratch.resolve("file"), text, Charset.forName(charset));
+  @ValueSource(strings = {"a\né\nb\n", "\uFEFFa\r\né\rb\n", "\uFEFF\uFEFFa\n\uFEFFé\nb\r\n"})
+  void readsUtf8WithMarksAndEveryLineBreak(String text) throws IOException {
+    Path file = Files.writeString(scratch.resolve("file"), text);
 
     assertThat(TextFile.read(file)).isEqualTo("a\né\nb\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-16, a", "x-UTF-16LE-BOM, a", "UTF-16LE, a", "UTF-16BE, a", "windows-1252, é"})
+  void everyReaderRefusesAnotherEncoding(Charset charset, String value) throws IOException {
+    Path file = Files.writeString(scratch.resolve("file"), "p.data=" + value, charset);
+
+    for (ThrowingCallable reader :
+        List.<ThrowingCallable>of(
+            () -> TextFile.read(file),
+            () -> Settings.read(file, "p"),
+            () -> Secret.fromFile(file),
+            () -> OptionFiles.expand(List.of("@" + file)))) {
+      assertThatIOException()
+          .isThrownBy(reader)
+          .withMessage(file + " is not text in UTF-8; convert it to that encoding");
+    }
   }
 
   @Test
@@ -42,7 +52,7 @@ class TextFileTest {
 
     assertRefused(scratch, "is a directory");
     assertRefused(scratch.resolve("missing"), "does not exist");
-    assertRefused(binary, "is not a text file");
+    assertRefused(binary, "is not text in UTF-8");
     assertRefused(large, "is larger than 16 MiB");
   }
 
@@ -50,6 +60,15 @@ class TextFileTest {
     assertThatIOException()
         .isThrownBy(() -> TextFile.read(file))
         .withMessageStartingWith(file + " " + cause);
+  }
+
+  @Test
+  void takesQuotesAfterTheEqualsSignOfAnOption() throws IOException {
+    Path file = scratch.resolve("options");
+    Files.writeString(file, "--data=\"/a b\"\n--set tick='1 s' --id= --join 'a=' 'b' c=");
+
+    assertThat(OptionFiles.expand(List.of("@" + file)))
+        .containsExactly("--data=/a b", "--set", "tick=1 s", "--id=", "--join", "a=", "b", "c=");
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.options.Fleet;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FleetSettingsTest {
 
@@ -114,14 +114,13 @@ class FleetSettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'5\r\n', UTF-8", "'\uFEFF 5 ', UTF-8", "'\"5\"', UTF-8", "5, UTF-16"})
-  void followsTheSizeFileAndKeepsTheSizeIfThatGoesBad(String text, String charset)
-      throws IOException {
+  @ValueSource(strings = {"5\r\n", "\uFEFF 5 ", "\"5\""})
+  void followsTheSizeFileAndKeepsTheSizeIfThatGoesBad(String text) throws IOException {
     Path file = Files.writeString(root.resolve("size"), "3");
     Settings settings = settings("fleet.size", "", "fleet.size-file", file.toString());
     Fleet fleet = new Fleet(settings);
 
-    Files.writeString(file, text, Charset.forName(charset));
+    Files.writeString(file, text);
     fleet.refresh();
     assertThat(fleet.size()).isEqualTo(5);
 

@@ -4,6 +4,7 @@ import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.text.TextFile;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,13 @@ final class OperatorRequests {
       exchange.send(text(400, "a request may have at most " + MAX_BYTES + " bytes"));
       return;
     }
-    String text = TextFile.decode(body).replaceAll("\\h", " ").strip();
+    String text;
+    try {
+      text = TextFile.decode(body, "the request").replaceAll("\\h", " ").strip();
+    } catch (IOException e) {
+      exchange.send(text(400, String.valueOf(e.getMessage())));
+      return;
+    }
     List<String> words = text.isEmpty() ? List.of() : List.of(text.split("\\s+"));
     if (target.routes().isEmpty()) {
       answer(exchange, new HttpResult(404, target.problem(), Optional.empty()));

@@ -28,7 +28,6 @@ import java.io.DataOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -380,7 +379,7 @@ class GroupsTest {
     shop.run(it -> assertThat(it).hasNotFailed());
     Path note = data.resolve(".state-machines");
 
-    Files.writeString(note, "numbers=Main \r\n", StandardCharsets.UTF_16);
+    Files.writeString(note, "\uFEFFnumbers=Main \r\n");
     assertRefused(shop, "has the data of 'numbers'");
     Files.writeString(note, "numbers=main # the old one");
     assertRefused(shop, "must be NAME=main or NAME=group");

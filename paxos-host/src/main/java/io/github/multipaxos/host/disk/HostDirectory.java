@@ -15,6 +15,7 @@ import io.github.multipaxos.node.base.Development;
 import io.github.multipaxos.text.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -189,8 +190,8 @@ public final class HostDirectory implements Closeable {
   /** That such a note exists is what matters, so a line that is missing or damaged counts as 0. */
   private static int numberIn(Path note, String key) throws IOException {
     Matcher line =
-        Pattern.compile("(?im)^\\h*" + key + "\\h*=\\h*([0-9]{1,9})\\h*$")
-            .matcher(TextFile.decode(Files.readAllBytes(note)));
+        Pattern.compile("(?im)^\uFEFF?\\h*" + key + "\\h*=\\h*([0-9]{1,9})\\h*$")
+            .matcher(new String(Files.readAllBytes(note), StandardCharsets.UTF_8));
     return line.find() ? Integer.parseInt(line.group(1)) : 0;
   }
 

@@ -9,23 +9,18 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.github.multipaxos.text.TextFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parser of {@link PlainJson}. It is a class of its own, so that writing needs no Jackson. */
+/** The parser of {@link PlainJson}. */
 final class StrictParser {
-
-  private static final char BYTE_ORDER_MARK = 0xFEFF;
 
   /** The limits of this class apply, because they have messages that quote nothing. */
   private static final JsonFactory FACTORY =
@@ -45,22 +40,11 @@ final class StrictParser {
       throw new IllegalArgumentException(
           "the JSON has more than " + MAX_BYTES + " bytes; send less at a time");
     }
-    try (JsonParser in = FACTORY.createParser(decode(json))) {
+    // Given the bytes, Jackson would guess other encodings, and accept some that are not UTF-8.
+    try (JsonParser in = FACTORY.createParser(TextFile.decode(json, "the JSON"))) {
       return whole(in);
     } catch (IOException e) {
-      throw new UncheckedIOException("a text cannot fail to be opened or closed", e);
-    }
-  }
-
-  /** Jackson would guess other encodings, and accept some bytes that are not UTF-8. */
-  private static String decode(byte[] json) {
-    ByteBuffer bytes = ByteBuffer.wrap(json);
-    try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-      return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
-    } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException(
-          "the JSON is not UTF-8 at byte " + bytes.position() + "; send it in that encoding", e);
+      throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 

@@ -52,10 +52,18 @@ class WrongInputTest {
 
   @Test
   void readsAnOptionFileAsWindowsSavesIt() throws IOException {
-    String text = "\uFEFFlog dump\r\n--from-slot 2,000\r\n--through-slot 1_000 dir\r\n";
-    Path file = Files.writeString(scratch.resolve("options"), text, StandardCharsets.UTF_16LE);
+    String text = "\uFEFFlog dump\r\n--from-slot=\"2,000\"\r\n--through-slot 1_000 dir\r\n";
+    Path file = Files.writeString(scratch.resolve("options"), text);
 
     assertThat(terminal.run("@" + file)).isEqualTo(64);
     assertThat(terminal.err()).startsWith("--from-slot must not be above --through-slot");
+  }
+
+  @Test
+  void namesAnOptionFileInAnotherEncoding() throws IOException {
+    Path file = Files.writeString(scratch.resolve("options"), "log", StandardCharsets.UTF_16LE);
+
+    assertThat(terminal.run("@" + file)).isEqualTo(66);
+    assertThat(terminal.err()).startsWith(file + " is not text in UTF-8");
   }
 }

@@ -74,12 +74,12 @@ class PlainJsonTest {
   @ParameterizedTest
   @ValueSource(strings = {"22ff22", "22c0af22", "22eda08022", "22e282"})
   void refusesWhatIsNotUtf8(String hex) {
-    assertRefused(HexFormat.of().parseHex(hex), "is not UTF-8 at byte 1");
+    assertRefused(HexFormat.of().parseHex(hex), "is not text in UTF-8");
   }
 
   @Test
   void guessesNoOtherEncoding() {
-    assertRefused("[1]".getBytes(UTF_16LE), "is malformed");
+    assertRefused("[1]".getBytes(UTF_16LE), "is not text in UTF-8");
   }
 
   @Test

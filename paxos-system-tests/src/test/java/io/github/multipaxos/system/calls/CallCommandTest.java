@@ -21,7 +21,6 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -121,14 +120,14 @@ class CallCommandTest {
   void readsTheStandardInputAsEditorsSaveIt() {
     InputStream before = System.in;
     try {
-      for (var charset : List.of(UTF_8, UTF_16LE)) {
-        System.setIn(new ByteArrayInputStream(("\uFEFF" + TOP_UP + "\r\n").getBytes(charset)));
-        paxos(0, "call", "TopUp", "-");
-      }
+      System.setIn(new ByteArrayInputStream(("\uFEFF" + TOP_UP + "\r\n").getBytes(UTF_8)));
+      paxos(0, "call", "TopUp", "-");
+      System.setIn(new ByteArrayInputStream(TOP_UP.getBytes(UTF_16LE)));
+      assertThat(paxos(64, "call", "TopUp", "-")).contains("is not text in UTF-8");
     } finally {
       System.setIn(before);
     }
-    assertThat(paxos(0, "call", "Balances")).isEqualTo("{\"acme\":5.00}");
+    assertThat(paxos(0, "call", "Balances")).isEqualTo("{\"acme\":2.50}");
   }
 
   @Test

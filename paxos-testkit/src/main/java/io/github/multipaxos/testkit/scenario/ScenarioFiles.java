@@ -59,7 +59,7 @@ public final class ScenarioFiles {
    */
   public void run(Path file) throws IOException {
     Path path = directory.resolve(file);
-    String text = read(path);
+    String text = TextFile.read(path);
     Scenario scenario = Scenario.parse(path.toString(), text);
     if (!isRewriting) {
       scenario.check();
@@ -69,12 +69,5 @@ public final class ScenarioFiles {
     if (!played.equals(text)) {
       Files.writeString(path, played);
     }
-  }
-
-  /** Reads UTF-8 or UTF-16. The text is returned without a byte order mark. */
-  static String read(Path path) throws IOException {
-    return TextFile.decodeUnicode(Files.readAllBytes(path))
-        .orElseThrow(
-            () -> new ScenarioException(path + ": the text is not UTF-8; save it as UTF-8"));
   }
 }

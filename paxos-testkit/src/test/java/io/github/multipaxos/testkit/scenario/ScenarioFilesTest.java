@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ScenarioFilesTest {
 
@@ -55,10 +52,9 @@ class ScenarioFilesTest {
     assertThat(directory.resolve(FILE)).hasContent("cluster nodes=1\n----\nok\n");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void readsAFileWithAByteOrderMark(Charset charset) throws IOException {
-    Files.writeString(directory.resolve(FILE), "\uFEFF# é\r\n" + WRONG, charset);
+  @Test
+  void readsAFileWithAByteOrderMark() throws IOException {
+    Files.writeString(directory.resolve(FILE), "\uFEFF# é\r\n" + WRONG);
 
     new ScenarioFiles(directory, true).run(FILE);
 
@@ -71,8 +67,8 @@ class ScenarioFilesTest {
     Files.writeString(directory.resolve(FILE), "# é\n" + WRONG, StandardCharsets.ISO_8859_1);
 
     assertThatThrownBy(() -> new ScenarioFiles(directory, false).run(FILE))
-        .isInstanceOf(ScenarioException.class)
-        .hasMessage(directory.resolve(FILE) + ": the text is not UTF-8; save it as UTF-8");
+        .isInstanceOf(IOException.class)
+        .hasMessageStartingWith(directory.resolve(FILE) + " is not text in UTF-8");
   }
 
   @Test

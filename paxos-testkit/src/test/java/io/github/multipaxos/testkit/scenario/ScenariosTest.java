@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class ScenariosTest {
     List<Path> silent = new ArrayList<>();
 
     for (Path file : files.list()) {
-      if (!ScenarioFiles.read(DIRECTORY.resolve(file)).startsWith("# ")) {
+      if (!TextFile.read(DIRECTORY.resolve(file)).startsWith("# ")) {
         silent.add(file);
       }
     }
@@ -58,7 +59,7 @@ class ScenariosTest {
 
     for (Path file : new ScenarioFiles(DIRECTORY.resolve("membership")).list()) {
       String rule = file.toString().split("-", 2)[0].toUpperCase(Locale.ROOT);
-      String text = ScenarioFiles.read(DIRECTORY.resolve("membership").resolve(file));
+      String text = TextFile.read(DIRECTORY.resolve("membership").resolve(file));
       assertThat(text).as("%s", file).contains("(rule " + rule + ")");
       shown.add(rule);
     }

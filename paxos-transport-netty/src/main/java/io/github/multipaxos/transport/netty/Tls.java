@@ -50,10 +50,10 @@ import javax.net.ssl.TrustManager;
  *
  * <h2>Files and their renewal</h2>
  *
- * <p>{@link #fromPem} has the formats of {@code tls.cert-file} and {@code tls.key-file}, which may
- * also be DER files. {@link #fromKeyStore} has those of {@code tls.key-store}. A member uses
- * changed files for new connections once it has read the same contents twice in a row, and the
- * certificate is valid and still names it.
+ * <p>{@link #fromPem} has the formats of {@code tls.cert-file} and {@code tls.key-file}, which are
+ * text in UTF-8. {@link #fromKeyStore} has those of {@code tls.key-store}. A member uses changed
+ * files for new connections once it has read the same contents twice in a row, and the certificate
+ * is valid and still names it.
  *
  * <p>The members replace each open connection once, in the last third of the certificate's
  * lifetime, without losing a message. Neither the expiry of a certificate nor the removal of a CA

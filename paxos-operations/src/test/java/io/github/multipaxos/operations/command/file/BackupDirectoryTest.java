@@ -8,7 +8,6 @@ import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -107,7 +106,7 @@ class BackupDirectoryTest {
             .replaceAll("=(.*)", " = \"$1\"")
             .replace("\n", " \r\n\r\n");
     Files.delete(list);
-    Files.writeString(saved.resolve("BACKUP-LIST.TXT"), "\uFEFF" + text, StandardCharsets.UTF_16LE);
+    Files.writeString(saved.resolve("BACKUP-LIST.TXT"), "\uFEFF" + text);
     Files.move(saved.resolve("orders.backup"), saved.resolve("Orders.BACKUP"));
     Files.createFile(saved.resolve("._main.backup"));
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.transport.netty.tls;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,11 +20,12 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a file with keys or certificates. This is the only reader of such files, and it
- * recognizes their format by the contents.
+ * The contents of a file with keys or certificates. This is the only reader of such files. Text is
+ * read as PEM, and anything else as a key store.
  *
  * @param path where the contents were read
  * @param bytes the contents, one character for each byte
@@ -31,10 +33,6 @@ import org.jspecify.annotations.Nullable;
 record KeyFile(Path path, String bytes) {
 
   private static final int MAX_BYTES = 4 << 20;
-
-  /** How a PKCS #12 store (a sequence that begins with version 3) and a JKS store begin. */
-  private static final String STORE =
-      "(?s)(\\x30(\\x80|\\x81.|\\x82..|\\x83...)\\x02\\x01\\x03|\\xFE\\xED\\xFE\\xED).*";
 
   static KeyFile read(Path path) throws IOException {
     if (path.toString().contains("-----BEGIN")) {
@@ -66,14 +64,13 @@ record KeyFile(Path path, String bytes) {
 
   private List<X509Certificate> certificates(Secret password, boolean isChain)
       throws InvalidCredentialsException {
+    Optional<String> text = text();
     List<Certificate> found = new ArrayList<>();
     try {
-      if (bytes.matches(STORE)) {
+      if (text.isEmpty()) {
         found.addAll(storedCertificates(store(password), isChain));
-      } else if (isDer()) {
-        found.addAll(decode(binary()));
       } else {
-        for (PemSection section : PemSection.all(this, "(X509 )?CERTIFICATE|PKCS7")) {
+        for (PemSection section : PemSection.all(this, text.get(), "(X509 )?CERTIFICATE|PKCS7")) {
           found.addAll(decode(section.der()));
         }
       }
@@ -87,10 +84,10 @@ record KeyFile(Path path, String bytes) {
   }
 
   private String whyNoCertificate(boolean isChain) {
-    if (bytes.matches(STORE) && !isChain) {
+    if (text().isEmpty() && !isChain) {
       return "is a key store in which Java finds no trusted certificate, as after 'openssl pkcs12 -export -nokeys'; give the PEM file of the CA instead, or make the store with: keytool -importcert -file CA_FILE -keystore NEW_FILE";
     }
-    if (bytes.matches(STORE)) {
+    if (text().isEmpty()) {
       return "is a key store in which Java finds no certificate; export it again with a password, or give the certificates as a PEM file";
     }
     // Its trust settings may reject the certificate, so they must not be ignored.
@@ -127,20 +124,15 @@ record KeyFile(Path path, String bytes) {
 
   /** Returns the private key in the file; of several in PEM format, the first. */
   PrivateKey privateKey(Secret password) throws InvalidCredentialsException {
-    if (bytes.matches(STORE)) {
+    Optional<String> text = text();
+    if (text.isEmpty()) {
       return storedKey(password);
     }
-    if (isOnlyCertificates()) {
-      throw invalid(
-          "is a certificate, not a key store, and contains no private key; give a PKCS #12 store, or a file with 'BEGIN PRIVATE KEY'",
-          null);
-    }
-    if (isDer()) {
-      return PrivateKeys.decode(this, binary());
-    }
-    List<PemSection> keys = PemSection.all(this, "([A-Z]+ )?PRIVATE KEY");
+    List<PemSection> keys = PemSection.all(this, text.get(), "([A-Z]+ )?PRIVATE KEY");
     if (keys.isEmpty()) {
-      throw invalid("contains no private key; give a file with 'BEGIN PRIVATE KEY'", null);
+      throw invalid(
+          "contains no private key; give a PKCS #12 store, or a file with 'BEGIN PRIVATE KEY'",
+          null);
     }
     if (keys.get(0).isEncrypted()) {
       throw invalid(
@@ -150,17 +142,6 @@ record KeyFile(Path path, String bytes) {
           null);
     }
     return PrivateKeys.decode(this, keys.get(0).der());
-  }
-
-  private boolean isOnlyCertificates() {
-    if (!isDer()) {
-      return bytes.contains("BEGIN CERTIFICATE-") && !bytes.contains("PRIVATE");
-    }
-    try {
-      return !decode(binary()).isEmpty();
-    } catch (CertificateException e) {
-      return false;
-    }
   }
 
   /** Returns the command that writes the key in the plainest format. */
@@ -203,13 +184,19 @@ record KeyFile(Path path, String bytes) {
                 + "; give the password of this key store",
             e);
       }
-      throw invalid("is a damaged key store; copy it again", e);
+      throw invalid(
+          "is not text in UTF-8, and no intact key store; save PEM in UTF-8, convert DER to PEM, or"
+              + " copy the store again",
+          e);
     }
   }
 
-  /** Returns whether the file begins with an ASN.1 sequence, and has no section of PEM. */
-  private boolean isDer() {
-    return bytes.startsWith("0") && !bytes.contains("-----BEGIN");
+  private Optional<String> text() {
+    try {
+      return Optional.of(TextFile.decode(binary(), path.toString()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   private byte[] binary() {

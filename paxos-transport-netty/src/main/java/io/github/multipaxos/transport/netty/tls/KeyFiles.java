@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The files that hold TLS credentials. Each may be in PEM or DER format or a PKCS #12 key store,
- * whatever its name, and one file may serve several purposes.
+ * The files that hold TLS credentials. Each may be PEM in UTF-8 or a PKCS #12 key store, whatever
+ * its name, and one file may serve several purposes.
  */
 public interface KeyFiles {
 

@@ -24,9 +24,9 @@ final class PemSection {
     this.body = body;
   }
 
-  /** Returns the sections of a file whose label matches a regular expression. */
-  static List<PemSection> all(KeyFile file, String labels) throws InvalidCredentialsException {
-    String text = file.bytes().replace("\0", ""); // PEM is ASCII, to which UTF-16 adds only zeros
+  /** Returns the sections in a file's text whose label matches a regular expression. */
+  static List<PemSection> all(KeyFile file, String text, String labels)
+      throws InvalidCredentialsException {
     List<PemSection> sections = new ArrayList<>();
     Matcher begin = BEGIN.matcher(text);
     while (begin.find()) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.transport.netty.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
@@ -144,11 +146,29 @@ class KeyFormsTest {
             text -> "0 s:CN = node\n" + text)) {
       holds(write(form.apply(all), form.apply(all), form.apply(authorities)), node);
     }
-    PemFiles files = write(all, all);
-    Files.writeString(files.certificateChain(), MARK + all, UTF_16LE);
-    Files.write(files.privateKey(), pkcs8(node));
-    Files.write(files.authorities(), root.getCertificate().getEncoded());
-    holds(files, node);
+  }
+
+  @Test
+  void namesAFileThatIsNeitherUtf8NorAKeyStore() throws Exception {
+    String all = pem(node, middle) + node.getPrivateKeyPEM();
+    for (byte[] form :
+        List.of(all.getBytes(UTF_16LE), all.getBytes(UTF_16), root.getCertificate().getEncoded())) {
+      for (String name : List.of("node.crt", "node.key", "ca.crt")) {
+        PemFiles files = write(all, all);
+        Path file = Files.write(directory.resolve(name), form);
+
+        assertThatThrownBy(() -> read(files))
+            .hasMessageStartingWith(file + " is not text in UTF-8, and no intact key store");
+      }
+    }
+  }
+
+  @Test
+  void dropsNoAuthorityThatWasAppendedInAnotherEncoding() throws Exception {
+    PemFiles files = write(pem(node, middle), node.getPrivateKeyPEM());
+    Files.writeString(files.authorities(), pem(middle), UTF_16LE, StandardOpenOption.APPEND);
+
+    assertThatThrownBy(() -> read(files)).hasMessageContaining("is not text in UTF-8");
   }
 
   @Test
@@ -165,6 +185,8 @@ class KeyFormsTest {
 
     KeyFiles files = KeyFiles.of(file, file, file, Secret.of("hunter2\n"));
     holds(files, node);
+    Path saved = Files.writeString(directory.resolve("password"), MARK + "hunter2\r\n");
+    holds(KeyFiles.of(file, file, file, Secret.fromFile(saved)), node);
     assertThat(files.toString()).doesNotContain("hunter2");
     assertThatThrownBy(() -> read(KeyFiles.of(file, file, file, Secret.of("hunter3"))))
         .hasMessage(
@@ -175,12 +197,10 @@ class KeyFormsTest {
 
   @Test
   void saysThatACertificateIsNoKeyStore() throws Exception {
-    for (byte[] form : List.of(pem(node).getBytes(UTF_8), node.getCertificate().getEncoded())) {
-      Path file = Files.write(directory.resolve("node.crt"), form);
+    Path file = Files.writeString(directory.resolve("node.crt"), pem(node));
 
-      assertThatThrownBy(() -> read(KeyFiles.of(file, file, file, Secret.of("hunter2"))))
-          .hasMessageStartingWith(file + " is a certificate, not a key store");
-    }
+    assertThatThrownBy(() -> read(KeyFiles.of(file, file, file, Secret.of("hunter2"))))
+        .hasMessageStartingWith(file + " contains no private key; give a PKCS #12 store");
   }
 
   /** Java sees no certificate in this store, as in one that OpenSSL has exported without keys. */
