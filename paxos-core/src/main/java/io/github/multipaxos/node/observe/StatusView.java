@@ -111,7 +111,7 @@ public final class StatusView {
    */
   public boolean update(ProtocolCore core) {
     View before = view;
-    // A leader that only has to upgrade the cluster is not for callers to see (rule M12).
+    // A leader that only has to upgrade the cluster is not for callers to see (M12).
     Role role = core.isFounding() && core.role() == Role.LEADER ? Role.CANDIDATE : core.role();
     Ballot leader = core.servingLeader();
     boolean isSameLeadership =

@@ -88,12 +88,6 @@ final class RowPaths {
       return answer;
     } else if (status == 404 && text.contains("status.rows")) {
       throw new Failure(Endpoint.NOT_ALLOWED, text);
-    } else if (status == 400
-        && answer.headers().firstValue("Paxos-Formats").isEmpty()
-        && path.matches(".*[?&]format=.*")) {
-      throw new Failure(
-          FileCommands.USAGE,
-          "this member runs a release without --format; upgrade it, name another member with --endpoint, or leave the option out");
     } else if (status == 400) {
       throw new Failure(FileCommands.USAGE, text);
     } else if (status == 409 || status == 500 || status == 503) {
