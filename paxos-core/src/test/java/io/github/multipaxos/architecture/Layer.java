@@ -11,11 +11,7 @@ enum Layer {
   MESSAGE("message", "model", "collection"),
   RECORD("record", "model", "collection"),
   PROTOCOL("protocol", "model", "message", "record", "collection"),
-  SPI("spi", "model", "message", "record", "spi.Handshake"),
-  /**
-   * The entry of transports to the identity rules, the only class of the SPI that uses the node.
-   */
-  HANDSHAKE("spi.Handshake", "model", "spi", "node"),
+  SPI("spi", "model", "message", "record"),
   LOGGING("logging"),
   CONCURRENT("concurrent", "logging"),
   FAILURE("failure"),
@@ -92,10 +88,8 @@ enum Layer {
   /** Returns the layer of a class, if the class is below the given root package and in a layer. */
   static Optional<Layer> of(JavaClass type, String root) {
     String outermost = type.getName().replaceFirst("\\$.*", "");
-    for (Layer layer : List.of(DOOR, HANDSHAKE)) { // the layers of one class
-      if (outermost.equals(root + "." + layer.name)) {
-        return Optional.of(layer);
-      }
+    if (outermost.equals(root + "." + DOOR.name)) {
+      return Optional.of(DOOR);
     }
     for (Layer layer : List.of(PROTOCOL, NODE)) { // the layers that have subpackages
       if (MainClasses.isWithin(type, root, layer.name)) {

@@ -7,6 +7,7 @@ import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
@@ -42,7 +43,7 @@ public class CodecBenchmark {
   private final FrameReader reader = new FrameReader(MAX_BODY_BYTES);
   private final FrameDecoder decoder = new FrameDecoder(MAX_BODY_BYTES);
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
-  private Frame frame = Frame.Alive.INSTANCE;
+  private Frame frame = new Frame.Alive(LogPosition.NONE, 0);
   private byte[] encoded = {};
 
   /** Creates the message. */
