@@ -18,7 +18,9 @@ import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** What a TableMachine is refused for, and what the tools of its users find in one. */
@@ -199,15 +201,21 @@ class TableMachineTest {
 
   @Test
   void theSimulatorFindsAFieldThatAFailedCommandHasChanged() {
-    var outcome =
+    var simulation =
         Simulation.of(3, Counting::new)
             .commands(
                 new Counting().service().requests(),
                 random -> "k".repeat((int) random.between(0, 2)))
-            .duration(Duration.ofSeconds(15))
-            .attempt();
+            .duration(Duration.ofSeconds(15));
 
-    assertThat(outcome.finding().orElseThrow().failure())
+    // A member that restores a snapshot lacks the field's value, and not every seed has one.
+    var finding =
+        LongStream.rangeClosed(1, 5)
+            .mapToObj(seed -> simulation.seed(seed).attempt().finding())
+            .flatMap(Optional::stream)
+            .findFirst();
+
+    assertThat(finding.orElseThrow().failure())
         .isInstanceOf(SimulationFailure.class)
         .message()
         .doesNotContain("no key");

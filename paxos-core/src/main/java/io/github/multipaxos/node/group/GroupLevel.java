@@ -1,7 +1,6 @@
 package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.model.Ballot;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.LevelRules;
@@ -18,7 +17,7 @@ public final class GroupLevel {
   private final ProtocolCore core;
   private final Consumer<Event> inbox;
   private final Supplier<OptionalInt> hostLevel;
-  private OptionalInt told = OptionalInt.of(Versions.NEWEST_LEVEL);
+  private OptionalInt told = OptionalInt.of(Integer.MAX_VALUE);
   private volatile OptionalInt own = OptionalInt.empty();
 
   /** Called before the first step. {@code hostLevel} gives the lowest level of the other groups. */

@@ -54,7 +54,9 @@ final class StateChecks {
       isHashed = false;
     } else if (!isHashed && tick - restingTick >= patienceTicks) {
       isHashed = true;
-      applier.hashSoon();
+      if (!core.isFounding()) { // the stop sign that ends it is another slot
+        applier.hashSoon();
+      }
     }
     if (tick >= rememberTick && applier.replayCheck().remember(core.agreed())) {
       rememberTick = tick + patienceTicks;

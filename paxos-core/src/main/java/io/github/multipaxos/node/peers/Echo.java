@@ -15,9 +15,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Its bytes are the format 1, a byte of flags, and six big-endian numbers of eight bytes in the
  * order of the components. One byte with the {@link Lag} follows, and then the {@link Progress} as
- * two such numbers, a byte that is 1 or 0, and a third number. Earlier releases neither send nor
- * read these 26 bytes. The possible rate follows as a {@code double}, unless it is 0. A later
- * release that appends more must also write a rate of 0.
+ * two such numbers, a byte that is 1 or 0, and a third number. The possible rate follows as a
+ * {@code double}, unless it is 0. A later release that appends more must also write a rate of 0.
  *
  * @param sentNanos the sender's monotonic clock
  * @param peerBootId the boot of the receiver that {@code transit} is about
@@ -25,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  *     arrival minus their {@code sentNanos}. It includes the difference of the two clocks, which
  *     cancels out in the sum of both directions
  * @param delay the sender's delay
- * @param progress the sender's progress; empty if its release reports none
+ * @param progress the sender's progress; empty if it has none to report
  */
 record Echo(
     long sentNanos,
@@ -83,7 +82,7 @@ record Echo(
   /** Reads an echo; empty if it has another format or impossible values. */
   static Optional<Echo> of(Bytes body) {
     ByteBuffer in = body.buffer();
-    if (in.remaining() < BYTES || in.get() != FORMAT) {
+    if (in.remaining() <= BYTES || in.get() != FORMAT) {
       return Optional.empty();
     }
     int flags = in.get();
@@ -96,7 +95,7 @@ record Echo(
     if (!isPossible(lateness) || !isPossible(sync) || !isPossible(votes)) {
       return Optional.empty();
     }
-    Lag lag = in.hasRemaining() ? Lag.ofCode(Byte.toUnsignedInt(in.get())) : Lag.UNKNOWN;
+    Lag lag = Lag.ofCode(Byte.toUnsignedInt(in.get()));
     MemberDelay delay =
         new MemberDelay(
             lateness, sync, ifSet(flags & HAS_VOTES, votes), (flags & IS_FIT) != 0, lag);

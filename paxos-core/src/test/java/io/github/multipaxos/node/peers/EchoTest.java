@@ -63,10 +63,9 @@ class EchoTest {
   }
 
   @Test
-  void theLagOfAnEarlierOrLaterReleaseIsUnknown() {
+  void theLagOfALaterReleaseIsUnknown() {
     MemberDelay unknown = new MemberDelay(4, 5, OptionalLong.of(6), true, Lag.UNKNOWN);
 
-    assertThat(Echo.of(carrying(WITHOUT_LAG)).map(Echo::delay)).contains(unknown);
     assertThat(Echo.of(carrying(WITHOUT_LAG + "ff")).map(Echo::delay)).contains(unknown);
   }
 
@@ -128,7 +127,7 @@ class EchoTest {
   @Test
   void ignoresWhatItCannotRead() {
     assertThat(Echo.of(carrying("02" + SAMPLE.substring(2)))).isEmpty();
-    assertThat(Echo.of(carrying(SAMPLE.substring(0, 98)))).isEmpty();
+    assertThat(Echo.of(carrying(WITHOUT_LAG))).isEmpty();
     assertThat(Echo.of(carrying(SAMPLE.replace("0000000000000005", "ffffffffffffffff")))).isEmpty();
     assertThat(Echo.of(carrying(SAMPLE.replace("0000000000000006", "7fffffffffffffff")))).isEmpty();
   }

@@ -128,7 +128,9 @@ class RestoredClusterTest {
   }
 
   @Test
-  void belowThatLevelTokensFollowTheClockAsInTheLogsOfEarlierReleases() {
-    assertThat(firstTokenAfter(7, TAKEN)).isEqualTo(TAKEN.toEpochMilli() * 1000);
+  void tokensFollowTheClockAfterTheShorterJumpOfAnEarlierRelease() {
+    long micros = TAKEN.toEpochMilli() * 1000;
+
+    assertThat(new Tokens().next(new Moment(micros + 1, TAKEN.toEpochMilli()))).isEqualTo(micros);
   }
 }

@@ -120,11 +120,11 @@ class ChangingMembersTest {
   /** An older node that stayed connected would not receive what is new, nor learn why. */
   @Test
   void refusesAConnectedNodeThatIsTooOldWhenTheClusterIsUpgraded() throws IOException {
-    Versions upgraded = new Versions(2, 1);
+    Versions upgraded = new Versions(Versions.NEWEST_LEVEL, 2);
     Members all = Loopback.members(3);
     TestNode one = keep(TestNode.start(all, OPTIONS, 1, upgraded));
     TestNode two = keep(TestNode.start(all, OPTIONS, 2, upgraded));
-    TestNode old = keep(TestNode.start(all, OPTIONS, 3, Versions.FIRST));
+    TestNode old = keep(TestNode.start(all, OPTIONS, 3, new Versions(Versions.NEWEST_LEVEL, 1)));
     awaitConnected(one, 2);
     requireBothWays(one, old);
 
@@ -132,7 +132,8 @@ class ChangingMembersTest {
     one.transport().setMembers(all);
 
     await().atMost(MAX_WAIT).until(() -> !old.rejecters().isEmpty());
-    assertThat(old.rejecters().get(0)).startsWith("1: the release of node 3 supports level 1");
+    assertThat(old.rejecters().get(0))
+        .startsWith("1: the state machine of node 3 supports command version 1");
     assertThat(one.isConnected(3)).isFalse();
     assertThat(one.isConnected(2) && two.isConnected(1)).isTrue();
   }

@@ -26,7 +26,7 @@ public final class TestReceiver implements LocalNode {
   public final Set<NodeId> lively = new HashSet<>();
 
   private SortedSet<NodeId> firstMembers = new TreeSet<>();
-  private Versions supported = Versions.FIRST;
+  private Versions supported = new Versions(Versions.NEWEST_LEVEL, 1);
   private Versions used = Versions.FIRST;
   private long clusterId;
 

@@ -231,7 +231,7 @@ class LogCommandTest {
             FIRST + ":1645 #3 voted slot=1 ballot=7.2 batch of 1 command, 3 bytes",
             FIRST + ":2140 #4 voted slot=2 ballot=7.2 batch of 1 command, 600 bytes",
             FIRST + ":3164 #5 learnt slot=5 batch of 1 command, 4 bytes",
-            FIRST + ":3226 #5 chosen through slot=2",
+            FIRST + ":3238 #5 chosen through slot=2",
             SECOND + ":604 #6 voted slot=6 ballot=8.2 batch of 2 commands, 1103 bytes",
             SECOND + ":2140 #7 voted slot=7 ballot=8.2 no-op");
   }

@@ -39,7 +39,7 @@ class WireHandshakeTest {
   private static final NodeId TWO = NodeId.of(2);
   private static final int MAX = 1 << 20;
 
-  private static final Versions SUPPORTED = new Versions(2, 1);
+  private static final Versions SUPPORTED = new Versions(Versions.NEWEST_LEVEL, 1);
 
   private final TestMemory memory = new TestMemory();
   private final TestReceiver node = firstMember();
@@ -193,9 +193,11 @@ class WireHandshakeTest {
 
   @Test
   void refusesANodeThatIsTooOldForTheCluster() throws Exception {
-    node.withFirstMembers(Set.of()).withVersions(new Versions(2, 3), new Versions(2, 3));
+    node.withFirstMembers(Set.of())
+        .withVersions(
+            new Versions(Versions.NEWEST_LEVEL, 3), new Versions(Versions.NEWEST_LEVEL, 3));
 
-    Versions[] tooOld = {Versions.FIRST, new Versions(2, 2)};
+    Versions[] tooOld = {Versions.FIRST, new Versions(Versions.NEWEST_LEVEL, 2)};
     for (Versions supported : tooOld) {
       Refusal refusal = answer(new TestHello().supported(supported).build()).refusal;
 
@@ -203,7 +205,7 @@ class WireHandshakeTest {
       assertThat(refusal.detail()).contains("node 2", "start the node with the release");
       assertThat(refusal.reason().isCopy()).isFalse();
     }
-    Hello newer = new TestHello().supported(new Versions(3, 4)).build();
+    Hello newer = new TestHello().supported(new Versions(Versions.NEWEST_LEVEL + 1, 4)).build();
     assertThat(answer(newer).peer).isNotNull();
   }
 

@@ -26,7 +26,7 @@ public final class TestHello {
   private LogPosition opened = LogPosition.NONE;
   private String address = "";
   private VoterDirectories directories = VoterDirectories.NONE;
-  private Versions supported = Versions.FIRST;
+  private Versions supported = new Versions(Versions.NEWEST_LEVEL, 1);
 
   public TestHello versions(int oldest, int newest) {
     oldestVersion = oldest;
