@@ -92,7 +92,7 @@ public final class LogFormats {
         segment(RecordCodec.OLDEST_VERSION, BATCH),
         segment(RecordCodec.VERSION, FLAT_BATCH)
             .example("all-flat", () -> writeSegment(FLAT_BATCH), it -> replays(it, FLAT_BATCH))
-            .mayGrow(),
+            ,
         snapshot(),
         snapshotWithFiles());
   }

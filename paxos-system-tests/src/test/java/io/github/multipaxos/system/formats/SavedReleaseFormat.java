@@ -48,8 +48,11 @@ final class SavedReleaseFormat {
                 "new-same-and-absent-state",
                 bytes ->
                     assertThat(SavedRelease.decode(bytes, "sample")).isEqualTo(releaseWith(null)))
-            .example(
+            .read(
                 "results-events-and-indexes",
+                bytes -> assertThat(SavedRelease.decode(bytes, "sample")).isEqualTo(release))
+            .example(
+                "all-flat",
                 release::encode,
                 bytes -> assertThat(SavedRelease.decode(bytes, "sample")).isEqualTo(release)));
   }

@@ -170,7 +170,7 @@ class StoredClustersTest {
     }
 
     ClusterConfiguration stored = replica.paxos().status().members();
-    assertThat(stored.versions()).isEqualTo(new Versions(2, 1));
+    assertThat(stored.versions()).isEqualTo(new Versions(Versions.NEWEST_LEVEL, 1));
     assertThat(stored.members().values())
         .extracting(ConfiguredMember::settings)
         .containsExactly(

@@ -185,7 +185,7 @@ final class WireFormats {
     }
     messages().forEach((name, it) -> format.value(name, FRAMES, new Frame.MessageFrame(it)));
     // These have commands one by one, as 6a99f207 sends its notes.
-    return format.onlyRead("Accept", "Decrees", "Decrees-flat", "Forward", "Promise", "Relayed");
+    return format.onlyRead("Accept", "Decrees", "Decrees-flat", "Forward", "Relayed").onlyRead("Promise", "Promise-flat", "Promise-upgraded");
   }
 
   private static Hello hello(int version) {
@@ -238,6 +238,7 @@ final class WireFormats {
     Decree batch = new Decree.CommandBatch(TIME_MILLIS, 250, flat);
     named.put("Accept-flat", new Message.Accept(BALLOT, 301, batch, 299));
     named.put("Promise-flat", promise(batch));
+    named.put("Promise-all-flat", promise(batch));
     named.put("Decrees-flat", new Decrees(301, List.of(BATCH, batch), 310));
     named.put("Forward-flat", new Forward(BALLOT, flat));
     named.put(

@@ -183,19 +183,21 @@ class MigrationTest {
         .apply(new SessionCommand.Exec<>(SessionId.parse(session), 1, 0, visit), store.at());
   }
 
-  /** The ids of the applied commands, and the application's bytes, end both formats. */
+  /** Both formats have the same ids of applied commands, and end with the application's bytes. */
   @Test
   void theSnapshotKeepsItsClockAndWhatWasApplied() throws IOException {
     String name = "snapshot-0000000000000000105.bin";
     byte[] old = Files.readAllBytes(shop.resolve("n1").resolve(name));
     int slotAt = 128 + 8;
     int appliedAt = slotAt + 3 * Long.BYTES + 2 + "[1, 2, 3]".length();
+    int stateAt = appliedAt + 68; // after the count, and one range of ids for each of two nodes
 
     assertThat(migrate(shop, "12")).as(err).isZero();
 
     assertThat(Files.readAllBytes(target.resolve(name)))
         .containsSequence(Arrays.copyOfRange(old, slotAt, slotAt + 3 * Long.BYTES))
-        .endsWith(Arrays.copyOfRange(old, appliedAt, old.length));
+        .containsSequence(Arrays.copyOfRange(old, appliedAt, stateAt))
+        .endsWith(Arrays.copyOfRange(old, stateAt, old.length));
   }
 
   @Test
