@@ -213,13 +213,21 @@ class DocumentedNamesTest {
         var request =
             HttpRequest.newBuilder(URI.create("http://" + address + words[1]))
                 .header("Content-Type", isCall ? "application/json" : "application/x-paxos")
-                .method(words[0], BodyPublishers.noBody());
+                .method(words[0], BodyPublishers.ofString(bodyOf(route)));
         int status = client.send(request.build(), BodyHandlers.discarding()).statusCode();
-        if (status != 404 && status != 405) {
+        if (!Set.of(400, 404, 405).contains(status)) {
           offered.add("route " + route);
         }
       }
     }
+  }
+
+  /** Returns valid arguments, because wrong ones get the same answer as an unknown path. */
+  private static String bodyOf(String route) {
+    if (route.matches("POST .*/members.*")) {
+      return route.contains("/all/") ? "priority 1 3" : "priority 1 2";
+    }
+    return route.equals("POST /transfer") ? "1" : "";
   }
 
   private void add(String kind, List<String> names) {
