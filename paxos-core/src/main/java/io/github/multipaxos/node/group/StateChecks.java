@@ -54,7 +54,7 @@ final class StateChecks {
       isHashed = false;
     } else if (!isHashed && tick - restingTick >= patienceTicks) {
       isHashed = true;
-      if (!core.isFounding()) { // the stop sign that ends it is another slot
+      if (!core.isNew()) { // a cluster that waits to be founded has no peer to compare with
         applier.hashSoon();
       }
     }

@@ -79,7 +79,7 @@ public final class BatchEncoder {
   public static final class BufferedFrame {
     private final int start;
     private final SlotRanges slots = new SlotRanges();
-    // The oldest format that has all its records, so that a node can go back to an earlier release.
+    // The oldest format that has all its records.
     private short recordVersion = RecordCodec.OLDEST_VERSION;
     private int recordCount;
     private int payloadBytes;

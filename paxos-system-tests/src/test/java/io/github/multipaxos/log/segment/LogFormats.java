@@ -91,8 +91,7 @@ public final class LogFormats {
         flatRecords(),
         segment(RecordCodec.OLDEST_VERSION, BATCH),
         segment(RecordCodec.VERSION, FLAT_BATCH)
-            .example("all-flat", () -> writeSegment(FLAT_BATCH), it -> replays(it, FLAT_BATCH))
-            ,
+            .example("all-flat", () -> writeSegment(FLAT_BATCH), it -> replays(it, FLAT_BATCH)),
         snapshot(),
         snapshotWithFiles());
   }

@@ -185,7 +185,9 @@ final class WireFormats {
     }
     messages().forEach((name, it) -> format.value(name, FRAMES, new Frame.MessageFrame(it)));
     // These have commands one by one, as 6a99f207 sends its notes.
-    return format.onlyRead("Accept", "Decrees", "Decrees-flat", "Forward", "Relayed").onlyRead("Promise", "Promise-flat", "Promise-upgraded");
+    return format
+        .onlyRead("Accept", "Decrees", "Decrees-flat", "Forward", "Relayed")
+        .onlyRead("Promise", "Promise-flat", "Promise-upgraded");
   }
 
   private static Hello hello(int version) {

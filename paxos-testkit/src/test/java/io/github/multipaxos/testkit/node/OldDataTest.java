@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
@@ -14,10 +16,13 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.protocol.step.LevelRules;
+import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,15 +30,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Rule M12: what callers see of a cluster whose level is no longer served. */
 class OldDataTest {
   private static final Duration SETTLED = Duration.ofSeconds(10);
+  private static final long MISTAKEN = 7;
   private static final Versions RAISED = new Versions(LevelRules.SERVED, 1);
 
   private final PaxosConfig config = PaxosConfig.builder().upgradeDelay(Duration.ZERO).build();
   private final DrivenCluster<Long, Long> cluster =
       new DrivenCluster<>(
-          3, id -> PaxosNode.builder(new SecondRelease(), Codec.longs()).config(config));
+          3,
+          id ->
+              PaxosNode.builder(new SecondRelease(id == this.wrongMember), Codec.longs())
+                  .config(config));
   private final Driver driver = cluster.driver();
+  private int wrongMember;
 
-  private static final class SecondRelease extends Echo {
+  private record SecondRelease(boolean isWrong) implements Stateless<Long, Long> {
+    @Override
+    public Long apply(Long command, Moment at) {
+      return isWrong && command == MISTAKEN ? 0 : command;
+    }
+
     @Override
     public int newestCommandVersion() {
       return 2;
@@ -104,6 +119,36 @@ class OldDataTest {
     assertThat(health(3).reasons().toString()).contains("ends with level 13", "stop all members");
   }
 
+  /** A new level hashes results in another way, and begins that hash anew. */
+  @Test
+  void theRaiseSettlesNoDisputeAboutResults() {
+    wrongMember = 2;
+    writeAt(Levels.upTo(11));
+    driver.await(cluster.node(1).changeMembers(to -> to.addWitness(3, "memory:3")));
+    var unused = cluster.node(1).propose(MISTAKEN, SETTLED);
+    driver.advance(SETTLED);
+    assertThat(cluster.node(1).details().warnings())
+        .map(NodeWarning::code)
+        .contains(NodeWarning.STATE_DISPUTED);
+
+    restartAll();
+
+    assertThat(members(1).versions()).isEqualTo(RAISED);
+    assertThat(cluster.node(1).details().warnings())
+        .map(NodeWarning::code)
+        .contains(NodeWarning.STATE_DISPUTED);
+    wrongMember = 0;
+    restartAll();
+    assertThat(driver.await(cluster.node(2).propose(2L))).isEqualTo(2);
+  }
+
+  private void restartAll() {
+    IntStream.rangeClosed(1, 3).forEach(cluster::kill);
+    driver.serveAt(Levels.OWN);
+    cluster.startAll();
+    driver.advance(SETTLED.multipliedBy(4));
+  }
+
   @Test
   void aSnapshotWaitsUntilTheLevelIsRaised() {
     writeAt(Levels.upTo(9));
@@ -148,6 +193,27 @@ class OldDataTest {
     assertThat(health(upgraded).reasons()).isEmpty();
     restart(upgraded, Levels.ALL);
     assertThat(driver.await(cluster.node(upgraded).propose(2L, SETTLED))).isEqualTo(2);
+  }
+
+  /** The earlier leader waits for that comparison before it delivers the rows of an outbox. */
+  @Test
+  void thatMemberHashesAStateThatRests() {
+    writeAt(Levels.upTo(13));
+    IntStream.rangeClosed(1, 3).forEach(id -> restart(id, Levels.ALL));
+    driver.advance(SETTLED);
+    int leader = cluster.leader();
+    int upgraded = leader % 3 + 1;
+    AtomicLong hashedSlot = new AtomicLong();
+    restart(upgraded, Levels.OWN);
+    cluster.process(upgraded).observe((core, events, effects) -> hashedSlot.set(core.hashedSlot()));
+    driver.advance(SETTLED);
+
+    for (long command = 2; command < 5; command++) {
+      driver.await(cluster.node(leader).propose(command));
+    }
+    driver.advance(SETTLED);
+
+    assertThat(hashedSlot).hasValue(cluster.node(leader).status().chosenSlot());
   }
 
   @Test

@@ -8,9 +8,8 @@ import java.nio.ByteBuffer;
 /**
  * The command in which a member asks for an erasure, or reports on its own part in one (rule L19).
  *
- * <p>Members of earlier releases must be able to pass it, so that the others can erase beside them.
- * It therefore has the bytes of an announcement with one name, and a boot count with which every
- * release takes an announcement for overtaken, and ignores it.
+ * <p>Logs store it in the form of an announcement with one name, and with a boot count that no real
+ * announcement has.
  *
  * @param slot the slot of the request on which it reports; 0 in a request. In {@link Kind#SAMPLE},
  *     the last slot that the member had applied

@@ -31,6 +31,7 @@ public final class AppliedResults {
   private boolean isRecent;
   private boolean isInherited; // whether a release with other types has begun the hash
   private volatile boolean isUncompared;
+  private long presentSlot;
   private long retainedSlot;
   private long endedSlot; // the last slot before a reset, and the hash after it
   private long endedHash;
@@ -53,12 +54,15 @@ public final class AppliedResults {
     use(hashing, application);
   }
 
-  /** Begins anew if these are other versions. All replicas do so in the same slot. */
+  /**
+   * Begins anew if these are other versions. All replicas do so in the same slot. The level may be
+   * raised during a dispute (rule M12), which this reset must not settle.
+   */
   void use(int hashing, int application) {
     long next = (long) hashing << 32 | Integer.toUnsignedLong(application);
     if (next != version) {
       version = next;
-      hash.reset(0);
+      endAfter(presentSlot);
       isComplete = true;
       isInherited = false;
     }
@@ -119,6 +123,7 @@ public final class AppliedResults {
    * other replicas.
    */
   public void begin(long slot) {
+    presentSlot = slot;
     if (slot % SPAN_SLOTS == 1) {
       endAfter(slot - 1);
       isComplete = true;

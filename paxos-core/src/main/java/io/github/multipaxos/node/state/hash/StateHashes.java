@@ -14,8 +14,8 @@ import io.github.multipaxos.wrapper.Sampler;
 import java.util.Set;
 
 /**
- * Computes the hashes that replicas compare, and their bases (rule L10). Below level 7 they are
- * those of earlier releases, so that the comparison goes on while the library is upgraded.
+ * Computes the hashes that replicas compare, and their bases (rule L10). Each level keeps its form,
+ * because the replay of an old log is checked against the hash that was stored with it.
  */
 public final class StateHashes {
 
