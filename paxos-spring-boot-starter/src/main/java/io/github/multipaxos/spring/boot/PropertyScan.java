@@ -38,10 +38,13 @@ import org.springframework.util.ReflectionUtils;
 final class PropertyScan {
 
   /** Spring takes the byte order mark of a properties file for three letters of the first name. */
-  private static final Pattern OWN = Pattern.compile("(\u00EF\u00BB\u00BF)?(?i)paxos[._].+");
+  private static final String MARK = "\u00EF\u00BB\u00BF";
 
-  /** What ISO 8859-1 makes of a character of several bytes in UTF-8. */
-  private static final Pattern MISREAD = Pattern.compile("[\\xC2-\\xF4][\\x80-\\xBF]");
+  private static final Pattern OWN = Pattern.compile("(" + MARK + ")?(?i)paxos[._].+");
+
+  /** What ISO 8859-1 makes of a character of several bytes in UTF-8, or of Windows-1252. */
+  private static final Pattern MISREAD =
+      Pattern.compile("[\\xC2-\\xF4][\\x80-\\xBF]|[\\x80-\\x9F]");
 
   /** The keys in whose values every character counts. */
   private static final Pattern TEXT =
@@ -135,9 +138,14 @@ final class PropertyScan {
       Set<String> keys = new HashSet<>();
       hidden.add(new LinkedHashMap<>());
       for (String name : namesIn(source)) {
-        if (name.contains("p\0a\0x\0o\0s")) { // as Spring reads a properties file in UTF-16
+        if (name.contains("\0") && name.replace("\0", "").contains("paxos")) { // UTF-16 or UTF-32
           throw new IllegalArgumentException(
               source.getName() + " is not text in UTF-8; convert it to that encoding");
+        } else if (name.equals(MARK)
+            && OWN.matcher(String.valueOf(source.getProperty(name))).matches()) {
+          throw new IllegalArgumentException(
+              source.getName()
+                  + " has a space after its byte order mark, which hides its first setting; remove the space");
         }
         notePrefix(name, source);
         if (OWN.matcher(name).matches()
@@ -237,16 +245,10 @@ final class PropertyScan {
   }
 
   private Object resolved(String name, PropertySource<?> source) {
-    Object value = source.getProperty(name);
+    Object value = decoded(name, source.getProperty(name));
     String key = keyOf(name);
     boolean isPassword = key.endsWith("password");
     if (value instanceof String written && source.getName().contains(".properties")) {
-      if (MISREAD.matcher(written).find()) {
-        throw new IllegalArgumentException(
-            name
-                + " is in UTF-8, but Spring reads a properties file as ISO 8859-1; write it with"
-                + " Unicode escapes, or in YAML. If a directory of the garbled name holds data, move it first");
-      }
       // Settings remove the quotes around every other value.
       value = isPassword ? written.replaceFirst("^([\"'])(.*)\\1\\s*$", "$2") : written;
     }
@@ -261,7 +263,7 @@ final class PropertyScan {
                 .map(it -> it.getProperty(other))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(it -> text(other, it, needsQuotes, isPassword))
+                .map(it -> text(other, decoded(other, it), needsQuotes, isPassword))
                 .orElse(null);
     try {
       if (isPassword) {
@@ -273,6 +275,21 @@ final class PropertyScan {
     } catch (PlaceholderResolutionException e) {
       return text; // unresolved, or a circle of references; Spring's message would show the value
     }
+  }
+
+  /** Refuses a value that Spring has garbled, because it reads properties files as ISO 8859-1. */
+  private @Nullable Object decoded(String name, @Nullable Object value) {
+    if (value instanceof String text
+        && MISREAD.matcher(text).find()
+        && environment.getPropertySources().stream()
+            .anyMatch(
+                it -> it.getName().contains(".properties") && text.equals(it.getProperty(name)))) {
+      throw new IllegalArgumentException(
+          name
+              + " has characters outside ASCII, and Spring reads a properties file as ISO 8859-1; write it with"
+              + " Unicode escapes, or in YAML. If a directory of the garbled name holds data, move it first");
+    }
+    return value;
   }
 
   /** YAML reads {@code 010} as 8, {@code 1.10} as 1.1 and {@code no} as false. */

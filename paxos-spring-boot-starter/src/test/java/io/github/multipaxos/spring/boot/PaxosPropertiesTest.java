@@ -233,7 +233,7 @@ class PaxosPropertiesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM"})
+  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM", "UTF-32"})
   void refusesPropertiesInUtf16(Charset charset) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> readProperties("paxos.existing=true\r\n", charset))
@@ -244,7 +244,16 @@ class PaxosPropertiesTest {
   void refusesAValueThatSpringHasGarbled() throws IOException {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> readProperties("paxos.data=/bänk", StandardCharsets.UTF_8))
-        .withMessageStartingWith("paxos.data is in UTF-8, but Spring reads");
+        .withMessageStartingWith("paxos.data has characters outside ASCII");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> readProperties("dir=/bänk\npaxos.data=${dir}/p", StandardCharsets.UTF_8))
+        .withMessageStartingWith("dir has characters outside ASCII");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> readProperties("paxos.data=/€", Charset.forName("windows-1252")))
+        .withMessageStartingWith("paxos.data has characters outside ASCII");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> readProperties("\uFEFF paxos.existing=true", StandardCharsets.UTF_8))
+        .withMessageContaining("a space after its byte order mark");
     assertThat(
             readProperties("paxos.data=/b\\u00e4nk", StandardCharsets.UTF_8).get("data", it -> it))
         .contains("/bänk");
