@@ -89,7 +89,9 @@ final class AccessControl {
       return "the read password only shows the status and the rows; ask an operator to do this";
     }
     if (password.isPresent()) {
-      return "the password is required";
+      return secret(exchange.header("Authorization")) == null
+          ? "the password is required"
+          : "the password is wrong";
     }
     return exchange.session().isPresent()
         ? "a client certificate is required that names this cluster, as URI:%soperator does"

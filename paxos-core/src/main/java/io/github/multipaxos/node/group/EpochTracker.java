@@ -158,7 +158,7 @@ public final class EpochTracker {
         ? Optional.empty()
         : Optional.of(
             ("the cluster has level %d, and this release serves only from level %d on; node %s leads"
-                    + " with an earlier release. Run 'paxos members upgrade', or stop that node")
+                    + " with an earlier release. Run 'paxos members upgrade', with --all if the host has several groups, or stop that node")
                 .formatted(configuration.versions().level(), LevelRules.SERVED, leader));
   }
 

@@ -208,11 +208,12 @@ class OldDataTest {
     cluster.process(upgraded).observe((core, events, effects) -> hashedSlot.set(core.hashedSlot()));
     driver.advance(SETTLED);
 
-    for (long command = 2; command < 5; command++) {
+    for (long command = 2; command < 40; command++) { // the first slots of a run are all hashed
       driver.await(cluster.node(leader).propose(command));
     }
     driver.advance(SETTLED);
 
+    assertThat(members(upgraded).versions().level()).isEqualTo(13);
     assertThat(hashedSlot).hasValue(cluster.node(leader).status().chosenSlot());
   }
 

@@ -185,8 +185,8 @@ record KeyFile(Path path, String bytes) {
             e);
       }
       throw invalid(
-          "is not text in UTF-8, and no intact key store; save PEM in UTF-8, convert DER to PEM, or"
-              + " copy the store again",
+          "is not text in UTF-8, and no intact key store; save PEM in UTF-8, and convert DER to PEM."
+              + " If it is a key store, copy it again",
           e);
     }
   }
