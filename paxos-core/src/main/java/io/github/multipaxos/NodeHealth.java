@@ -126,7 +126,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     return "nothing has been chosen for "
         + stall.toSeconds()
         + " s: a voter that the leader needs answers, but does not vote. Check the voters for a"
-        + " full or blocked disk, or for an older release";
+        + " full or blocked disk";
   }
 
   private static String notConfirmed(NodeStatus status) {

@@ -57,13 +57,13 @@ public final class Settings {
   /** What shells, images and units put before a name and its value. The group is that name. */
   private static final Pattern AFTER_LEAD_IN =
       Pattern.compile(
-          "(?:(?i:export|setenv|setx?|environment|env|declare|readonly|-[ex])(?=[\\s:=])|-D|[-\\s\"'$:=])++"
+          "(?:(?i:export|setenv|setx?|environment|env|declare|readonly|-[ex])(?=[\\s:=])|-D|[-\\s\\p{Z}\\p{Cf}\"'$:=])++"
               + "([\\w.\\[\\]-]{1,200}+)[\"'\\s:=]++\\S");
 
   /** The variables of which the log has said that they are ignored. */
   private static final Set<String> IGNORED = ConcurrentHashMap.newKeySet();
 
-  private static final Pattern QUOTED = Pattern.compile("([\"'])(.*)\\1", Pattern.DOTALL);
+  private static final Pattern QUOTED = Pattern.compile("(?s)(?=\".*\"\\z|'.*'\\z|“.*”\\z).(.*).");
 
   private final Map<String, Given> byKey = new TreeMap<>();
   private final SettingKeys keys;
@@ -288,7 +288,7 @@ public final class Settings {
     }
     Matcher quoted = QUOTED.matcher(text.strip());
     boolean isQuotedPassword = Values.letters(name).endsWith("password") && quoted.matches();
-    add(own, name, isQuotedPassword ? quoted.group(2) : text, false);
+    add(own, name, isQuotedPassword ? quoted.group(1) : text, false);
   }
 
   private static boolean isPermutation(String word, String prefix) {
@@ -401,7 +401,7 @@ public final class Settings {
   private static String bare(String value) {
     String text = value.replaceAll("\\h", " ").strip();
     Matcher quoted = QUOTED.matcher(text);
-    return quoted.matches() ? quoted.group(2) : text;
+    return quoted.matches() ? quoted.group(1) : text;
   }
 
   private static String text(@Nullable Object value) {

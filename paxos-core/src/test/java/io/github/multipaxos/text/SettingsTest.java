@@ -145,6 +145,11 @@ class SettingsTest {
         .isTrue();
   }
 
+  @Test
+  void takesTheQuotesOfAWordProcessorForQuotes() throws IOException {
+    assertThat(read("paxos.data=“/bank”", "paxos").path("data")).contains(Path.of("/bank"));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -159,6 +164,8 @@ class SettingsTest {
         "-DPAXOS_PASSWORD=secret",
         "--PAXOS_PASSWORD=secret",
         "\"PAXOS_PASSWORD\": \"secret\"",
+        "\u00A0paxos.existing=secret",
+        "\u200Bpaxos.existing=secret",
         "paxso.existing=secret"
       })
   void refusesASettingThatThePrefixWouldHide(String line) {

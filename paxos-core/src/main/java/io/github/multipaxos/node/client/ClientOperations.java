@@ -403,7 +403,7 @@ public final class ClientOperations<C, R> {
     SortedSet<NodeId> missing = awaited.get();
     return missing.isEmpty()
         ? (isFounding.getAsBoolean()
-                ? "the cluster is being founded or upgraded: wait for whenReady(), and "
+                ? "the cluster is being founded or upgraded, and the status of this node says what it waits for: use whenReady(), and "
                 : "")
             + "check that a majority of the members is up and connected"
         : "this node's data directory is new, and the node may not vote until every other member"

@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
 
 /**
  * Takes the steps of a group: passes the events of its inbox to the protocol core, has the effects
@@ -28,6 +30,8 @@ import java.util.function.LongSupplier;
  * otherwise.
  */
 public final class Stepper {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
    * Reserves the first position in a batch of events for the tick event, which carries the current
@@ -51,6 +55,7 @@ public final class Stepper {
   private final NameAgreement names;
   private final Admissions admissions;
   private final RestoreRule restores;
+  private final boolean hasData;
 
   /** The tick of the latest step, whether it was taken or skipped. */
   private final AtomicLong lastTurn = new AtomicLong(-1);
@@ -100,6 +105,7 @@ public final class Stepper {
     this.admissions = admissions;
     this.restores = restores;
     this.isFounding = core.isFounding();
+    this.hasData = !core.isNew();
     this.isRestarting = host.identity().boot() > 1 && !core.promised().equals(Ballot.NONE);
     int operationTicks = ticks.of(config.operationTimeout());
     everyTick(
@@ -164,6 +170,9 @@ public final class Stepper {
     if (isFounding && !core.isFounding()) {
       isFounding = false;
       epochs.follow(core); // first, so that whoever sees a leader also sees the upgrade
+      if (hasData) {
+        LOG.info("the cluster has been upgraded versions={}", core.configuration().versions());
+      }
     }
     boolean hasNewLeader = statusView.update(core);
     epochs.afterStep(core, effects, tick);
@@ -208,7 +217,10 @@ public final class Stepper {
         || epochs.configuration().membership().isAcceptQuorum(Set.of(self));
   }
 
-  /** Returns whether the cluster is still being founded (rule M12). Called by any thread. */
+  /**
+   * Returns whether the cluster has yet to reach a level that is served (rule M12). Called by any
+   * thread.
+   */
   boolean isFounding() {
     return isFounding;
   }

@@ -349,16 +349,6 @@ class NameAgreementTest {
     assertThat(propose(3, -2)).isCompletedWithValue(-2L);
   }
 
-  @Test
-  void announcesNothingAtALevelThatEarlierReleasesSupport() {
-    start(Duration.ZERO, SILENT, NEW, NEW);
-
-    assertThat(propose(3, 1)).isCompletedWithValue(1L);
-
-    assertRunning(1, 2, 3);
-    assertThat(newest.applied).containsExactly(1L);
-  }
-
   static IntStream seeds() {
     return IntStream.range(0, Boolean.getBoolean("tests.full") ? 30 : 6);
   }

@@ -3,7 +3,6 @@ package io.github.multipaxos.transport.netty.tls;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.github.multipaxos.text.Secret;
-import io.github.multipaxos.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -191,12 +190,12 @@ record KeyFile(Path path, String bytes) {
     }
   }
 
+  /**
+   * Returns the contents if they can be PEM. OpenSSL writes names between the sections in ISO
+   * 8859-1, so only a zero byte rules that out, as key stores, DER and UTF-16 have it.
+   */
   private Optional<String> text() {
-    try {
-      return Optional.of(TextFile.decode(binary(), path.toString()));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return Optional.of(bytes).filter(it -> it.indexOf(0) < 0);
   }
 
   private byte[] binary() {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.transport.netty.tls;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -161,6 +162,15 @@ class KeyFormsTest {
             .hasMessageStartingWith(file + " is not text in UTF-8, and no intact key store");
       }
     }
+  }
+
+  @Test
+  void readsTheAttributesThatOpenSslWritesBetweenTheSections() throws Exception {
+    PemFiles files = write(pem(node) + pem(middle), node.getPrivateKeyPEM());
+    String attributes = "Bag Attributes\n    friendlyName: Müller\n";
+    Files.writeString(files.authorities(), attributes, ISO_8859_1, StandardOpenOption.APPEND);
+
+    assertThat(read(files)).isNotNull();
   }
 
   @Test
