@@ -153,7 +153,7 @@ public final class StateComparison<S> implements Sampler {
     if (isSmall) {
       if (isDue || request.isWanted()) {
         schedule(0);
-        var unused = check(request, last.slot()).get();
+        var unused = check(last.slot()).get();
       }
     } else if (isInitial || !request.isAwaited().test(finished.slot())) {
       if ((isNeededNow || isDue || isDemanded) && isCheckedOnlyAtSnapshots()) {
@@ -162,9 +162,9 @@ public final class StateComparison<S> implements Sampler {
       } else if (isDemanded) {
         checkOnDemand(request);
       } else if (isNeededNow) {
-        checkNow(request, last.slot());
+        checkNow(last.slot());
       } else if (isDue) {
-        checkInBackground(request, last.slot());
+        checkInBackground(last.slot());
       } else if (newest.isDone() && newest.join().slot() == demandedSlot) {
         finished = newest.join(); // the clock of a quiet cluster would not get to it
       }
@@ -178,15 +178,15 @@ public final class StateComparison<S> implements Sampler {
     demandedSlot = request.demandedSlot();
     finished = newest.join(); // so that the heap holds one copy at a time
     if (request.isAwaited().test(demandedSlot)) {
-      checkNow(request, demandedSlot);
+      checkNow(demandedSlot);
     } else {
-      checkInBackground(request, demandedSlot);
+      checkInBackground(demandedSlot);
     }
   }
 
-  private void checkNow(Request request, long slot) {
+  private void checkNow(long slot) {
     isInitial = false;
-    finished = check(request, slot).get();
+    finished = check(slot).get();
     newest = CompletableFuture.completedFuture(finished);
   }
 
@@ -201,7 +201,7 @@ public final class StateComparison<S> implements Sampler {
     period = (last.timeMillis() / 1000) >> periodShift;
   }
 
-  private void checkInBackground(Request request, long slot) {
+  private void checkInBackground(long slot) {
     long began = System.nanoTime();
     long size = orNone(() -> type.size(state.get(), Long.MAX_VALUE));
     long seconds = Math.max(0, size) / ENTRIES_PER_SECOND;
@@ -209,7 +209,7 @@ public final class StateComparison<S> implements Sampler {
     schedule(seconds);
     Digest none = new Digest(slot, NO_DIGEST, NO_DIGEST);
     newest =
-        CompletableFuture.supplyAsync(check(request, slot), Daemons.withCallersLoader(Daemons.POOL))
+        CompletableFuture.supplyAsync(check(slot), Daemons.withCallersLoader(Daemons.POOL))
             .exceptionally(error -> failed(error, none));
     finishedSecond = last.timeMillis() / 1000 + 1 + seconds / 16;
     if (isChanged) {
@@ -221,7 +221,7 @@ public final class StateComparison<S> implements Sampler {
   }
 
   /** Checks the live state and copies it. Returns what hashes the copy and reads it back. */
-  private Supplier<Digest> check(Request request, long slot) {
+  private Supplier<Digest> check(long slot) {
     Digest none = new Digest(slot, NO_DIGEST, NO_DIGEST);
     StateSample sample;
     try {
