@@ -177,15 +177,18 @@ class PaxosLockProviderTest {
 
   @Test
   void norDoesASecondLateAnswer() {
-    Runnable takeOver =
-        () -> await().atMost(PATIENCE).until(() -> other.lock(atMost(HOUR)).isPresent());
+    // The replicated clock may catch up by the delay of a message, and end the entry early. The
+    // answers must also be late by the clock of the provider.
+    Duration ttl = Duration.ofSeconds(1);
+    var late = await().pollDelay(ttl).atMost(PATIENCE);
+    Runnable takeOver = () -> late.until(() -> other.lock(atMost(HOUR)).isPresent());
     beforeNextReply.set(
         () -> {
-          await().atMost(PATIENCE).until(() -> lockAndUnlock(other));
+          late.until(() -> lockAndUnlock(other));
           beforeNextReply.set(() -> beforeNextReply.set(takeOver)); // after the failed renewal
         });
 
-    assertThat(provider.lock(atMost(Duration.ofSeconds(1)))).isEmpty();
+    assertThat(provider.lock(atMost(ttl))).isEmpty();
   }
 
   private boolean lockAndUnlock(PaxosLockProvider by) {
