@@ -15,6 +15,7 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Permit;
 import io.github.multipaxos.host.disk.HostDirectory;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Levels;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -84,26 +85,25 @@ class FeaturesTest {
 
   @Test
   void oneChangeUpgradesAllGroups() throws IOException {
-    try (TestHosts hosts = new VirtualHosts(root, 2).found("main a", "upgrade-delay=0")) {
-      assertThat(hosts.node(1, "a").status().members().versions().level())
-          .isLessThan(Versions.NEWEST_LEVEL);
+    int next = Versions.NEWEST_LEVEL + 1;
+    try (VirtualHosts hosts = new VirtualHosts(root, 2)) {
+      hosts.driver.serveAt(Levels.upTo(next));
+      hosts.found("main a", "upgrade-delay=0");
+      assertThat(hosts.node(1, "a").status().members().versions().level()).isLessThan(next);
       for (String group : List.of("main", "a")) {
         hosts.until(
             () ->
                 List.of(1, 2).stream()
                     .map(it -> hosts.node(it, group).status().supported().values())
                     .anyMatch(
-                        all ->
-                            all.size() == 2
-                                && all.stream()
-                                    .allMatch(it -> it.level() == Versions.NEWEST_LEVEL)));
+                        all -> all.size() == 2 && all.stream().allMatch(it -> it.level() == next)));
       }
 
       hosts.change(1, to -> to.upgrade());
 
       assertThat(hosts.host(1).groups().values())
           .extracting(it -> it.status().members().versions().level())
-          .containsExactly(Versions.NEWEST_LEVEL, Versions.NEWEST_LEVEL);
+          .containsExactly(next, next);
     }
   }
 

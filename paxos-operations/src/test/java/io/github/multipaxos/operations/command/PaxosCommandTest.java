@@ -94,7 +94,7 @@ class PaxosCommandTest {
         .doesNotContain("\n3 ");
     assertThat(terminal.ask(node, "members", "--json")).isZero();
     assertThat(terminal.out())
-        .startsWith("{\"epoch\":2,\"changing\":false,\"members\":[{\"node\":1,");
+        .startsWith("{\"epoch\":3,\"changing\":false,\"members\":[{\"node\":1,");
   }
 
   @Test

@@ -12,8 +12,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
@@ -87,16 +85,12 @@ class JoinMistakesIT {
   }
 
   /**
-   * Rules N11 and N12. The wrong cluster has no voter id in common with the right one, a later
-   * epoch, and so long a history that the two cannot be compared. Without upgrades it has no id.
+   * Rule N11. The wrong cluster has no voter id in common with the right one, a later epoch, and so
+   * long a history that the two cannot be compared.
    */
-  @ParameterizedTest
-  @CsvSource({"300s, belong to different clusters", "0s, takes no state from peer=5"})
-  void keepsItsStateWhenANewMemberBringsThatOfAnotherCluster(String delay, String complaint)
-      throws IOException {
-    String[] options = {
-      "--upgrade-delay", delay, "--durability", "unsafe-no-sync", "--snapshot-every", "256KiB"
-    };
+  @Test
+  void keepsItsStateWhenANewMemberBringsThatOfAnotherCluster() throws IOException {
+    String[] options = {"--durability", "unsafe-no-sync", "--snapshot-every", "256KiB"};
     try (KvCluster wrong =
             KvCluster.start(1, Files.createDirectory(directory.resolve("a")), options);
         KvCluster right =
@@ -116,7 +110,11 @@ class JoinMistakesIT {
 
       KvCluster.request(right.node(1), List.of("LEARNER", "5", five.peerAddress()));
 
-      await().until(() -> right.nodes().stream().anyMatch(it -> it.logged(complaint) > 0));
+      await()
+          .until(
+              () ->
+                  right.nodes().stream()
+                      .anyMatch(it -> it.logged("belong to different clusters") > 0));
       right.nodes().forEach(voter -> assertValue(voter, "right"));
       assertValue(five, "wrong");
     }

@@ -8,6 +8,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,9 +47,10 @@ final class Site implements AutoCloseable {
     return new Site(sites, others, id.value(), directory);
   }
 
-  /** Keeps the cluster in its first epoch, which the upgrade of a new cluster would end. */
+  /** Keeps the cluster in its first epoch, as an earlier release could. */
   void neverUpgrade() {
     config.upgradeDelay(Duration.ZERO);
+    sites.driver().serveAt(Levels.ALL);
   }
 
   /** Starts a node. It gets a new state machine and an empty list of events. */
