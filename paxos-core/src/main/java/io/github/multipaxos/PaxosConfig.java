@@ -446,9 +446,9 @@ public record PaxosConfig(
      *
      * <p>A new cluster does not wait. Before it becomes ready, it moves to the highest level that
      * all its members support, and to its {@linkplain StateMachine#foundingCommandVersion founding
-     * command version}. If the delay is zero, or a member fails before that, it keeps the first
-     * command version. The data of an earlier release is raised to level 14 at once, whatever the
-     * delay is, because no lower level is served.
+     * command version}. It keeps the first command version if a member fails before that, or if the
+     * delay is zero and the state machine still has that version. The data of an earlier release is
+     * raised to level 14 at once, whatever the delay is, because no lower level is served.
      */
     public Builder upgradeDelay(Duration upgradeDelay) {
       this.upgradeDelay = upgradeDelay;
