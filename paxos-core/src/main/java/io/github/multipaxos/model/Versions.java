@@ -17,7 +17,7 @@ import java.util.Optional;
 public record Versions(int level, int commands) {
 
   /** The newest feature level that this release supports. */
-  public static final int NEWEST_LEVEL = 14;
+  public static final int NEWEST_LEVEL = 15;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;

@@ -52,6 +52,11 @@ public interface Calls {
   /** Returns whether the present slot stores idempotency keys as from level 13 on (rule SV7). */
   boolean hasKeyRows();
 
+  /** Returns whether the present slot has the rules of level 15 for rows, results and handlers. */
+  default boolean isLossless() {
+    return true;
+  }
+
   /** Returns whether the cluster rejects the commands with a retry key. Called by any thread. */
   boolean isSkipped(ByteBuffer retryKey);
 

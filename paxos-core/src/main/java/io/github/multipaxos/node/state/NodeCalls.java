@@ -86,6 +86,11 @@ record NodeCalls(
   }
 
   @Override
+  public boolean isLossless() {
+    return LevelRules.of(versions.get()).isLossless();
+  }
+
+  @Override
   public boolean isSkipped(ByteBuffer retryKey) {
     return bad.skips().containsRetryKey(retryKey);
   }

@@ -65,4 +65,22 @@ public record LevelRules(int level) {
   public boolean comparesSeparately() {
     return level >= 14;
   }
+
+  /**
+   * Returns whether a call on tables neither changes nor drops what it was given: a row, the order
+   * of a result, an entry of an index, or the retry of a handler.
+   */
+  public boolean isLossless() {
+    return level >= 15;
+  }
+
+  /** Returns whether a changed record leaves its other components comparable (rule RL4). */
+  public boolean hasComponentSums() {
+    return level >= 15;
+  }
+
+  /** Returns whether the hash of the results covers those of ordinary classes (rule L10). */
+  public boolean hashesOtherClasses() {
+    return level >= 15;
+  }
 }
