@@ -33,6 +33,7 @@ public final class Feed<E> {
   // Transient, because a feed is a field of a state machine but no part of the replicated state.
   private final transient ToIntFunction<? super E> size;
   private final transient Ring<E> ring;
+  private final transient HeldSlots<E> slots;
   private final transient List<Ring.Keyed<E>> published = new ArrayList<>();
   private final transient RareWarning sizeWarning = new RareWarning(Feed.class);
   private transient long publishedBytes;
@@ -47,6 +48,7 @@ public final class Feed<E> {
   private Feed(long maxBytes, ToIntFunction<? super E> size) {
     this.size = size;
     this.ring = new Ring<>(maxBytes);
+    this.slots = new HeldSlots<>(ring, maxBytes);
   }
 
   /**
@@ -165,7 +167,7 @@ public final class Feed<E> {
     /** Reports that the state is that of {@code at}, at the start or from a snapshot. */
     public void onRestore(Moment at) {
       feed.isDriven = true;
-      feed.ring.restart(at);
+      feed.slots.restart(at);
     }
 
     /** Reports that the calling thread is about to apply a slot. */
@@ -207,7 +209,22 @@ public final class Feed<E> {
 
     /** Reports that a slot has been applied, which releases its events. */
     public void afterSlot(Moment at) {
-      feed.endSlot(at);
+      afterSlot(at, Long.MAX_VALUE);
+    }
+
+    /**
+     * Reports that a slot has been applied, and returns whether its events wait for {@link
+     * #release}.
+     *
+     * @param limit the last slot whose events may be shown
+     */
+    public boolean afterSlot(Moment at, long limit) {
+      return feed.endSlot(at, limit);
+    }
+
+    /** Releases the events that have waited, up to a slot. */
+    public void release(long limit) {
+      feed.slots.release(limit);
     }
 
     /** Fails all subscriptions, because the node has stopped. Called by any thread. */
@@ -226,7 +243,7 @@ public final class Feed<E> {
     }
   }
 
-  private void endSlot(Moment at) {
+  private boolean endSlot(Moment at, long limit) {
     applying = null;
     List<Ring.Keyed<E>> events = List.copyOf(published);
     long bytes = publishedBytes;
@@ -234,9 +251,9 @@ public final class Feed<E> {
     publishedBytes = 0;
     if (hasGap) {
       hasGap = false;
-      ring.restart(at);
-    } else {
-      ring.add(at, events, bytes);
+      slots.restart(at);
+      return false;
     }
+    return slots.add(at, events, bytes, limit);
   }
 }

@@ -59,7 +59,6 @@ public final class ReplayCheck {
   private volatile @Nullable String contradiction;
 
   private volatile @Nullable String otherOrder;
-  private volatile @Nullable String otherResults;
 
   ReplayCheck(@Nullable LocalFacts facts, KeyComparison keys) {
     this.keys = keys;
@@ -144,13 +143,8 @@ public final class ReplayCheck {
     return Optional.ofNullable(contradiction);
   }
 
-  /**
-   * Checks a hash of this node.
-   *
-   * @param isProof false if nothing has shown that the hash is the same in every process, as
-   *     another replica would
-   */
-  void check(StateHash own, boolean isProof) throws StateMachineFailure {
+  /** Checks a hash of this node. */
+  void check(StateHash own) throws StateMachineFailure {
     Set<HashPart> differing =
         HashPart.differing(
             OrderComparison.withoutOrder(own), OrderComparison.withoutOrder(expected));
@@ -171,37 +165,18 @@ public final class ReplayCheck {
         own.slot(),
         "it differs from what the cluster had in "
             + differing.stream().map(HashPart::text).collect(Collectors.joining(" and ")),
-        differing,
-        isProof);
+        differing);
   }
 
   /**
    * Checks the results of a state with tables, even if its digest is equal. The replay has stored
    * them again for the idempotency keys, and no digest covers those.
-   *
-   * @param hasPeers whether another replica has shown that the results are equal in every process
-   * @param release as in a {@link ValueCensus}
    */
-  void checkResults(StateHash own, boolean hasPeers, int release) throws StateMachineFailure {
-    if (isDevelopment
-        || contradiction != null
-        || !HashPart.differing(own, expected).equals(EnumSet.of(HashPart.RESULTS))) {
-      return;
+  void checkResults(StateHash own) throws StateMachineFailure {
+    Set<HashPart> results = EnumSet.of(HashPart.RESULTS);
+    if (!isDevelopment && HashPart.differing(own, expected).equals(results)) {
+      contradict(own.slot(), "it differs from what the cluster had in the results", results);
     }
-    if (hasPeers || storedKeys.isOfAnotherRelease(release)) {
-      contradict(
-          own.slot(),
-          "it differs from what the cluster had in the results",
-          EnumSet.of(HashPart.RESULTS),
-          /* isProof= */ true);
-    }
-    // A sole member whose results differ between processes must still be able to restart.
-    otherResults =
-        "the replay of the log gives other results than before the restart, so a repeated"
-            + " idempotency key may get another answer. If the release is new, go back to the previous"
-            + " one, and change a result only from a new command version on. Otherwise apply() is not"
-            + " deterministic. A command and a snapshot end this warning";
-    LOG.warn("{}", otherResults);
   }
 
   /** Returns whether the keys of the tables after a slot are to be checked. */
@@ -213,7 +188,7 @@ public final class ReplayCheck {
   void check(KeyCensus own) throws StateMachineFailure {
     Optional<String> difference = storedKeys.differenceIn(own, keys.discarded());
     if (difference.isPresent()) {
-      contradict(own.slot(), difference.get(), EnumSet.of(HashPart.KEYS), /* isProof= */ true);
+      contradict(own.slot(), difference.get(), EnumSet.of(HashPart.KEYS));
     }
   }
 
@@ -225,12 +200,11 @@ public final class ReplayCheck {
           own.slot(),
           "it differs from what the cluster had in the digest, with other values in "
               + tables.get(),
-          EnumSet.of(HashPart.DIGEST),
-          /* isProof= */ true);
+          EnumSet.of(HashPart.DIGEST));
     }
   }
 
-  private void contradict(long slot, String difference, Set<HashPart> parts, boolean isProof)
+  private void contradict(long slot, String difference, Set<HashPart> parts)
       throws StateMachineFailure {
     if (isDevelopment) {
       contradiction = Development.otherReplay(slot, difference);
@@ -245,17 +219,16 @@ public final class ReplayCheck {
             + ", so acknowledged commands have another effect now. Go back to the previous"
             + " release, whose data is intact, and repair the new one: "
             + HashPart.adviceOn(parts)
-            + ". If the release is the same, apply() or restore() is not deterministic."
+            + ". If the release is the same, apply() or restore() is not deterministic, or digest()"
+            + " differs between processes, as the hashCode() of an enum does: correct it, and raise"
+            + " digestOnlyVersion()."
             + (slot > expected.slot() ? AFTER_A_ROLLBACK : "")
             + " As a last resort, you can accept the new state. That changes the effect of commands"
             + " whose results clients have already received. To do so, stop all members, copy their"
             + " data directories to a safe place, and delete the file fact-agreed in each; see"
             + " docs/operate/runbook.md#errors-that-stop-a-node";
-    contradiction = "unless the digest or the results differ between processes, " + problem;
-    if (isProof) {
-      throw new StateMachineFailure(problem, null);
-    }
-    LOG.warn("{}", contradiction);
+    contradiction = problem;
+    throw new StateMachineFailure(problem, null);
   }
 
   /**
@@ -264,9 +237,8 @@ public final class ReplayCheck {
    * @param snapshotSlot the slot of the newest snapshot, before which nothing is replayed again
    */
   public Optional<NodeWarning> warning(long snapshotSlot) {
-    String lesser = otherResults != null ? otherResults : otherOrder;
     return Optional.ofNullable(contradiction)
-        .or(() -> Optional.ofNullable(snapshotSlot > expected.slot() ? null : lesser))
+        .or(() -> Optional.ofNullable(snapshotSlot > expected.slot() ? null : otherOrder))
         .map(it -> NodeWarning.of(NodeWarning.UNSAFE_STATE, it));
   }
 }

@@ -22,6 +22,7 @@ public class PendingOperation<T> {
   private @Nullable Window window;
   private boolean isInternal;
   private boolean isUrgent;
+  private boolean isApplied;
 
   /** Called when an operation ends, before the callbacks of its future run. */
   interface EndListener {
@@ -71,8 +72,17 @@ public class PendingOperation<T> {
     isInternal = true;
   }
 
-  boolean isInternal() {
+  public boolean isInternal() {
     return isInternal;
+  }
+
+  /** Marks a command whose result is held back. Called by the thread that applies. */
+  public void setApplied() {
+    isApplied = true;
+  }
+
+  public boolean isApplied() {
+    return isApplied;
   }
 
   /** Marks a command that no pacing holds back. Called before it is sent. */

@@ -73,16 +73,17 @@ final class PacingRule {
     this.nextLineNanos = ticks.nanos();
   }
 
-  /** Called by the protocol thread. */
+  /** Called by the protocol thread, with the id of this node's release. */
   @SuppressWarnings("ReferenceEquality") // each measurement makes a new reading
-  void onTick() {
+  void onTick(int release) {
     meter.setProgress(
         new Progress(
             applier.appliedCommands(),
             statusView.behindTicks() * tickNanos,
             statusView.hasCaughtUp(),
             snapshots.newest().slot(),
-            possibleRate));
+            possibleRate,
+            release));
     if (meter.reading() == seen) {
       return;
     }

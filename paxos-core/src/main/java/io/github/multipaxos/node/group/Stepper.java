@@ -66,6 +66,7 @@ public final class Stepper {
    */
   private final List<Runnable> tickWork = new ArrayList<>();
 
+  private final List<Runnable> stepWork = new ArrayList<>();
   private long workedTick = -1;
   private long tick;
   private long loopPauses = LoopWatch.UNKNOWN;
@@ -182,6 +183,14 @@ public final class Stepper {
       workedTick = tick;
       tickWork.forEach(Runnable::run);
     }
+    for (int i = 0; i < stepWork.size(); i++) {
+      stepWork.get(i).run();
+    }
+  }
+
+  /** Adds work that follows each step. Called before the first one. */
+  void everyStep(Runnable work) {
+    stepWork.add(work);
   }
 
   /** Adds work for the end of the first step of each tick. Called before the first step. */

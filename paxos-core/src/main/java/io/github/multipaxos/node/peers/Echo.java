@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Its bytes are the format 1, a byte of flags, and six big-endian numbers of eight bytes in the
  * order of the components. One byte with the {@link Lag} follows, and then the {@link Progress} as
  * two such numbers, a byte that is 1 or 0, and a third number. The possible rate follows as a
- * {@code double}, unless it is 0. A later release that appends more must also write a rate of 0.
+ * {@code double}, and the id of the release as an {@code int}. 6a99f207 writes no such id, and
+ * leaves out a rate of 0. A reader ignores further bytes.
  *
  * @param sentNanos the sender's monotonic clock
  * @param peerBootId the boot of the receiver that {@code transit} is about
@@ -54,8 +55,7 @@ record Echo(
         (transit.isPresent() ? HAS_TRANSIT : 0)
             | (delay.votes().isPresent() ? HAS_VOTES : 0)
             | (delay.isFit() ? IS_FIT : 0);
-    double rate = progress.map(Progress::possibleRate).orElse(0.0);
-    int progressBytes = (progress.isPresent() ? PROGRESS_BYTES : 0) + (rate > 0 ? Double.BYTES : 0);
+    int progressBytes = progress.isPresent() ? PROGRESS_BYTES + Double.BYTES + Integer.BYTES : 0;
     byte[] bytes = new byte[BYTES + 1 + progressBytes];
     ByteBuffer out = ByteBuffer.wrap(bytes);
     out.put(FORMAT)
@@ -72,10 +72,9 @@ record Echo(
             out.putLong(it.commands())
                 .putLong(it.behindNanos())
                 .put((byte) (it.hasCaughtUp() ? 1 : 0))
-                .putLong(it.snapshotSlot()));
-    if (rate > 0) {
-      out.putDouble(rate);
-    }
+                .putLong(it.snapshotSlot())
+                .putDouble(it.possibleRate())
+                .putInt(it.release()));
     return new Extension(self, bootId, Extension.ECHO, Bytes.wrap(bytes)).envelope();
   }
 
@@ -109,7 +108,7 @@ record Echo(
       return Optional.empty();
     }
     return Optional.of(
-            new Progress(in.getLong(), in.getLong(), in.get() != 0, in.getLong(), rateIn(in)))
+            new Progress(in.getLong(), in.getLong(), in.get() != 0, in.getLong(), rateIn(in), in.remaining() < Integer.BYTES ? 0 : in.getInt()))
         .filter(it -> it.commands() >= 0 && it.behindNanos() >= 0 && it.snapshotSlot() >= 0);
   }
 

@@ -9,9 +9,10 @@ package io.github.multipaxos.node.peers;
  * @param snapshotSlot the slot of its newest snapshot; 0 for none
  * @param possibleRate how many commands it would apply in a second if it never lacked work; 0 if it
  *     has had no work lately, or if its release does not say
+ * @param release the id of the release that it runs (rule L21); 0 if it does not say
  */
 public record Progress(
-    long commands, long behindNanos, boolean hasCaughtUp, long snapshotSlot, double possibleRate) {
+    long commands, long behindNanos, boolean hasCaughtUp, long snapshotSlot, double possibleRate, int release) {
 
   /**
    * The progress of one process at one time.

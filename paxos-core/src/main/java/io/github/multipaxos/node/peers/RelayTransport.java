@@ -183,6 +183,11 @@ public final class RelayTransport extends ForwardingTransport {
     return routes.hearsNobodyFor(2 * heartbeatTicks);
   }
 
+  /** Returns whether a member has been heard lately, directly or by a member that relays. */
+  public boolean reaches(NodeId member) {
+    return routes.hears(member) || routes.to(member) != null;
+  }
+
   /** Returns what measures the delays of the links (rule K4). */
   public DelayMeter delays() {
     return delays;

@@ -322,20 +322,13 @@ public final class MachineSnapshots {
             + library.slot()
             + " that the snapshot was taken of. The snapshot is intact. If this is a new release,"
             + " go back to the previous one. Otherwise a constructor, a converter or restore()"
-            + " changes what it reads: correct it. If only digest() has changed, or to accept the"
+            + " changes what it reads: correct it. If only digest() has changed or differs between"
+            + " processes, or to accept the"
             + " restored state, raise digestOnlyVersion()";
-    // Without a peer, nothing has shown that an application's digest is the same in every process.
-    boolean isProof =
-        library.configuration().membership().leaders().size() > 1
-            || (sampler != null && sampler.isPortable());
-    // An earlier release of the library has restored such a snapshot, and may have no other.
-    if (isProof && !settings.isDevelopment() && StateNames.hasMeanings(library.written().names())) {
+    if (!settings.isDevelopment()) {
       throw new IOException(problem);
     }
-    NodeWarning warning =
-        NodeWarning.of(
-            NodeWarning.UNSAFE_STATE,
-            (isProof ? "" : "unless the digest differs between processes, ") + problem);
+    NodeWarning warning = NodeWarning.of(NodeWarning.UNSAFE_STATE, problem);
     otherDigest = warning;
     LOG.warn("{}", warning.message());
   }

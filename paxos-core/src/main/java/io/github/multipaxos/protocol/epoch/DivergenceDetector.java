@@ -45,6 +45,10 @@ public final class DivergenceDetector {
   private final long maxUndecidableTicks;
   private final TreeMap<Long, StateHash> own = new TreeMap<>();
   private final TreeMap<Long, SortedMap<NodeId, StateHash>> reported = new TreeMap<>();
+
+  /** The hashes of the majority for slots that this node has yet to reach. */
+  private final TreeMap<Long, StateHash> ahead = new TreeMap<>();
+
   private final OrderComparison order = new OrderComparison();
   private StateHash newest = StateHash.NONE;
   private StateHash agreed = StateHash.NONE;
@@ -107,7 +111,8 @@ public final class DivergenceDetector {
     order.onOwn(hash);
     own.put(hash.slot(), OrderComparison.withoutOrder(hash));
     trim(own);
-    compare();
+    compare(ahead.getOrDefault(hash.slot(), agreed));
+    SortedMaps.removeThrough(ahead, hash.slot() - 1);
     onReported(self, hash);
   }
 
@@ -328,11 +333,14 @@ public final class DivergenceDetector {
       disputed.clear();
       SortedMaps.removeThrough(reported, hash.slot() - 1);
       SortedMaps.removeThrough(own, hash.slot() - 1);
-      compare();
+      if (hash.slot() > newest.slot() && ahead.size() < MAX_HASHES) {
+        ahead.put(hash.slot(), hash);
+      }
+      compare(hash);
     }
   }
 
-  private void compare() {
+  private void compare(StateHash agreed) {
     StateHash mine = own.get(agreed.slot());
     if (mine == null) {
       return;

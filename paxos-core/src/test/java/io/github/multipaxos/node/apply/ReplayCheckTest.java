@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
@@ -37,19 +38,19 @@ class ReplayCheckTest {
     return HashPart.DIGEST.addTo(commands, 0, digest << 24);
   }
 
-  private StateHash storedAfterAStartWith(long digest) throws StateMachineFailure {
-    ReplayCheck start = new ReplayCheck(facts, /* keys= */ null);
-    start.check(hash(2, digest), /* hasPeers= */ false);
-    start.remember(hash(4, digest));
-    return new ReplayCheck(facts, /* keys= */ null).expected();
-  }
-
   @Test
-  void storesNoHashOfAnApplicationWhoseReplayHasDiffered() throws StateMachineFailure {
+  void stopsAtAnotherDigestAndKeepsTheStoredHash() throws StateMachineFailure {
     new ReplayCheck(facts, /* keys= */ null).remember(hash(2, 1));
 
-    assertThat(storedAfterAStartWith(9)).isEqualTo(hash(2, 1));
-    assertThat(storedAfterAStartWith(1)).isEqualTo(hash(4, 1));
+    ReplayCheck harmful = new ReplayCheck(facts, /* keys= */ null);
+    assertThatThrownBy(() -> harmful.check(hash(2, 9)))
+        .isInstanceOf(StateMachineFailure.class)
+        .hasMessageContainingAll("gives another state", "digestOnlyVersion()");
+    assertThat(harmful.remember(hash(4, 9))).isFalse();
+
+    ReplayCheck previous = new ReplayCheck(facts, /* keys= */ null);
+    previous.check(hash(2, 1));
+    assertThat(previous.remember(hash(4, 1))).isTrue();
   }
 
   @Test

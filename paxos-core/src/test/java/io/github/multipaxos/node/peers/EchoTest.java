@@ -72,7 +72,7 @@ class EchoTest {
   @Test
   void theProgressFollowsTheLagAndIsIgnoredIfItIsImpossible() {
     Echo echo =
-        new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9, 0)));
+        new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9, 0, 0)));
 
     String slot = "0000000000000009";
     assertThat(Echo.of(carrying(SAMPLE + "0000000000000007000000000000000801" + slot)))
@@ -86,14 +86,24 @@ class EchoTest {
   void thePossibleRateFollowsTheProgressAndIsUnknownIfItIsImpossible() {
     String progress = SAMPLE + "0000000000000007" + "0000000000000008" + "01" + "0000000000000009";
     Echo echo =
-        new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9, 2.5)));
+        new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9, 2.5, 0)));
 
-    assertThat(bodyOf(echo)).isEqualTo(carrying(progress + "4004000000000000"));
+    assertThat(bodyOf(echo)).isEqualTo(carrying(progress + "4004000000000000" + "00000000"));
     assertThat(Echo.of(carrying(progress + "4004000000000000"))).contains(echo);
     for (String impossible : List.of("7ff8000000000000", "7ff0000000000000", "c004000000000000")) {
       assertThat(Echo.of(carrying(progress + impossible)).flatMap(Echo::progress))
-          .contains(new Progress(7, 8, true, 9, 0));
+          .contains(new Progress(7, 8, true, 9, 0, 0));
     }
+  }
+
+  @Test
+  void theReleaseFollowsTheRateAlsoIfThatIsUnknown() {
+    String progress = SAMPLE + "0000000000000007" + "0000000000000008" + "01" + "0000000000000009";
+    Echo echo =
+        new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9, 0, 5)));
+
+    assertThat(bodyOf(echo)).isEqualTo(carrying(progress + "0000000000000000" + "00000005"));
+    assertThat(Echo.of(bodyOf(echo))).contains(echo);
   }
 
   @Test

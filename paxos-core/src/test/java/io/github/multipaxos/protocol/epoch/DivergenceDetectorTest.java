@@ -78,6 +78,19 @@ class DivergenceDetectorTest {
   }
 
   @Test
+  void comparesAFollowerThatAlwaysLagsBehindTheLatestHashOfTheMajority() {
+    states.onAgreed(SAME);
+    states.onAgreed(new StateHash(128, 0, 7));
+    states.onAgreed(new StateHash(192, 0, 7));
+
+    states.onHashed(SAME);
+
+    assertThat(states.comparedSlot()).isEqualTo(64);
+    assertThatThrownBy(() -> states.onHashed(new StateHash(128, 0, 8)))
+        .hasMessageContaining("at slot 128");
+  }
+
+  @Test
   void stopsWhenNoTwoAgree() {
     states.onHashed(SAME);
     states.onReported(NODE_2, OTHER);

@@ -6,11 +6,13 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.replica.simulation.shop.Meter;
 import io.github.multipaxos.replica.simulation.shop.Requests;
 import io.github.multipaxos.replica.simulation.shop.Requests.Order;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.watch.Update;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -244,13 +246,27 @@ final class Answers {
     }
   }
 
+  /** Returns what a remote client of a correct release reads for a result or an event. */
+  private static Object asClientsRead(Object value) {
+    if (value instanceof Requests.Retyped.Terms it) {
+      return recode(it, Requests.Retyped.Terms.class, Requests.Terms.class);
+    }
+    return value instanceof Requests.Retyped.Changed it
+        ? recode(it, Requests.Retyped.Changed.class, Requests.Changed.class)
+        : value;
+  }
+
+  private static <T> Object recode(T value, Class<T> written, Class<?> read) {
+    return CborCodec.of(read).decode(ByteBuffer.wrap(CborCodec.of(written).encode(value)));
+  }
+
   /** Checks the answer to a query, which must have seen a slot. */
   void onAnswer(Object query, Answer<?> answer, long leastSlot) {
     Object expected = model.answer(query, answer.slot());
     if (answer.slot() < leastSlot) {
       story.violate(
           "V1", query + " got " + answer + " after slot " + leastSlot + " was acknowledged");
-    } else if (!expected.equals(answer.value())) {
+    } else if (!expected.equals(asClientsRead(answer.value()))) {
       story.violate("V1", query + " got " + answer + ", and the model has " + expected);
     }
     acknowledgedSlot = Math.max(acknowledgedSlot, Math.min(answer.slot(), last.slot));
@@ -260,7 +276,7 @@ final class Answers {
   void onUpdate(long afterSlot, Update<?> update) {
     Map<Long, ?> got =
         update instanceof Update.Events<?> events
-            ? Map.of(update.slot(), events.events())
+            ? Map.of(update.slot(), events.events().stream().map(Answers::asClientsRead).toList())
             : Map.of();
     var expected = model.events().subMap(afterSlot, false, update.slot(), true);
     if (!expected.equals(got)) {

@@ -126,7 +126,7 @@ final class Callers {
     var unused =
         answer.whenCompleteAsync(
             (result, failure) -> {
-              if (process.isAlive() && !node.isSuspect) {
+              if (process.isAlive()) {
                 onAnswer(sent, result, failure);
               }
             },
@@ -156,9 +156,7 @@ final class Callers {
         .whenComplete(
             (answer, failure) -> {
               cluster.rates.onQuery(node, failure == null);
-              if (node.isSuspect) {
-                return;
-              } else if (failure == null) {
+              if (failure == null) {
                 cluster.story.count("a query");
                 cluster.answers.onAnswer(query, answer, leastSlot);
               } else if (!(failure instanceof RejectedException)) {
@@ -211,7 +209,7 @@ final class Callers {
     @Override
     public void onNext(Update<Object> update) {
       cluster.story.count("a watch gets " + update.getClass().getSimpleName());
-      if (!(update instanceof Update.Gap) && !node.isSuspect) {
+      if (!(update instanceof Update.Gap)) {
         cluster.answers.onUpdate(slot, update);
       }
       slot = update.slot();

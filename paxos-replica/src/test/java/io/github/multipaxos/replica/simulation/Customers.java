@@ -100,6 +100,9 @@ final class Customers {
 
   private void read(Node node) {
     String letter = random.pick(CITIES).substring(0, 1);
+    if (node.release.stage().has(Release.Stage.WITHDRAWALS) && random.chance(0.3)) {
+      var unusedTerms = callers.query(node, node.release.showTerms());
+    }
     var unused =
         callers.query(
             node, random.chance(0.9) ? new Requests.Show(name()) : new Requests.InRegion(letter));
@@ -168,7 +171,7 @@ final class Customers {
     } else if (kind < 57 && node.release.stage().has(Release.Stage.WITHDRAWALS)) {
       return new Requests.Withdraw(id, name(), amount());
     }
-    return kind < 80 ? transfer() : deposit();
+    return kind < 78 ? transfer() : kind < 95 ? deposit() : new Requests.Ticket(id);
   }
 
   /** Customers end their reminders after a while, and the sooner, the more of them they get. */

@@ -17,6 +17,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -75,6 +76,8 @@ final class Model {
       return statementOf(it.name(), slot);
     } else if (query instanceof Requests.InRegion it) {
       return inRegion(it.letter(), slot);
+    } else if (query instanceof Requests.ShowTerms || query instanceof Requests.Retyped.ShowTerms) {
+      return new Requests.Terms(7);
     }
     throw new IllegalArgumentException("the model lacks the query " + query);
   }
@@ -170,6 +173,8 @@ final class Model {
       return seats.putIfAbsent(session, it.name()) == null;
     } else if (order instanceof Requests.Ping it) {
       return it.id();
+    } else if (order instanceof Requests.Ticket it) {
+      return new UUID(it.id(), 0);
     }
     Payments payments = new Payments(at);
     Object outcome = payments.make(order);

@@ -8,6 +8,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.state.CommandTrail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +67,9 @@ final class GlobalLog {
   private void choose(Decree decree) {
     if (decree instanceof CommandBatch batch) {
       for (Command command : batch.commands()) {
-        operations.onChosen(NumberedCommand.number(command.payload().buffer()));
+        if (!CommandTrail.isAnnouncement(command)) {
+          operations.onChosen(NumberedCommand.number(command.payload().buffer()));
+        }
       }
     }
     while (chosenThrough < slots.size() && slot(chosenThrough + 1).chosen() != null) {

@@ -12,6 +12,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.state.CommandTrail;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -98,6 +99,9 @@ final class Reference<C, R> {
     if (decree instanceof CommandBatch batch) {
       timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis());
       for (Command command : batch.commands()) {
+        if (CommandTrail.isAnnouncement(command)) {
+          continue;
+        }
         NumberedCommand<C> numbered = codec.decode(command.payload().buffer());
         if (!isDue(command.id(), numbered.number())) {
           continue;

@@ -228,15 +228,13 @@ class ErasureTest {
     cluster.crash(1, false);
     cluster.machines = id -> forgetful();
 
-    Erasure erasure = cluster.found().node(1).erase().join();
+    assertThatThrownBy(() -> cluster.found().node(1).erase().join())
+        .hasMessageContaining("the replay of the log gives another state");
 
-    assertThat(remaindersOf(erasure)).containsExactly(tuple(1, Remainder.BLOCKED));
-    cluster.pass(60);
     cluster.crash(1, false);
     cluster.machines = id -> new Notes();
     cluster.found().pass(5);
     assertThat(cluster.textsOf(1)).isEqualTo(KEPT);
-    assertThat(cluster.filesWith(SECRET, 1)).isEmpty();
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Rule M12: what callers see of a new cluster. */
 class FoundingTest {
   private static final Versions FOUNDED = new Versions(Versions.NEWEST_LEVEL, 1);
+  private static final Versions LOWEST = new Versions(LevelRules.SERVED, 1);
 
   private final List<NodeEvent> events = new ArrayList<>();
   private PaxosConfig config = PaxosConfig.defaults();
@@ -138,7 +140,7 @@ class FoundingTest {
     prepare(3);
     greet();
     cluster.kill(3);
-    assertThat(versionsWhenReady(1)).isEqualTo(FOUNDED);
+    assertThat(versionsWhenReady(1)).isEqualTo(LOWEST);
 
     cluster.start(3, release(1));
 
@@ -258,7 +260,7 @@ class FoundingTest {
     prepare(3);
     greet();
 
-    assertThat(versionsWhenReady(1)).isEqualTo(FOUNDED);
+    assertThat(versionsWhenReady(1)).isEqualTo(LOWEST);
   }
 
   /** A task that saw its grant lapse would return, and not be run again in the same term. */

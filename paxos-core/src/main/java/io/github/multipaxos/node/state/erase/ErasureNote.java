@@ -30,6 +30,9 @@ public record ErasureNote(Kind kind, long slot, int remainders, long needsAbove)
   /** The length of an encoded note. */
   public static final int BYTES = 23;
 
+  /** Only has every replica hash its state, because no sample is as old as its slot. */
+  public static final ErasureNote HASH = new ErasureNote(Kind.SAMPLE, -1, 0, 0);
+
   private static final long BOOT = Long.MIN_VALUE;
   private static final byte FORMAT = 1;
 

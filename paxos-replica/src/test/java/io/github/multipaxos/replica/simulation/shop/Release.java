@@ -16,7 +16,7 @@ public record Release(Stage stage, Mistake mistake) {
     FEES,
     /** Fills two components, changes a type and changes a key, in command version 3. */
     MIGRATING,
-    /** Deletes the migrations and the emptied tables. */
+    /** Deletes the migrations, the emptied tables and the fax of the customers. */
     CLEAN;
 
     public boolean has(Stage feature) {
@@ -41,16 +41,28 @@ public record Release(Stage stage, Mistake mistake) {
     LOST_ROWS,
     /** The documents are listed as removed, although the table has rows. */
     DROPPED_TABLE,
+    /** A release that removes the fax of the customers also writes their cities in capitals. */
+    HIDDEN_CHANGE,
+
+    /** A ticket, which is of no type that the library knows, has another number. */
+    OTHER_TICKET,
+
+    /** A component of a result has another default value. */
+    MISREAD_RESULT,
+
+    /** A component of the events has another default value. */
+    MISREAD_EVENT,
+
     /** The clean-up is deployed before the migrations have ended. */
     EARLY_CLEAN_UP;
 
     public boolean fits(Stage stage) {
       return switch (this) {
         case NONE -> false;
-        case CHANGED_RESULT, LOST_ROWS -> true;
-        case FORGOTTEN_VERSION -> stage == Stage.FEES;
+        case CHANGED_RESULT, LOST_ROWS, OTHER_TICKET, MISREAD_EVENT -> true;
+        case FORGOTTEN_VERSION, MISREAD_RESULT -> stage == Stage.FEES;
         case WRONG_BRANCH -> stage == Stage.CLEAN;
-        case DROPPED_TABLE -> stage == Stage.WITHDRAWALS || stage == Stage.FEES;
+        case DROPPED_TABLE, HIDDEN_CHANGE -> stage == Stage.WITHDRAWALS || stage == Stage.FEES;
         case EARLY_CLEAN_UP -> stage == Stage.MIGRATING;
       };
     }
@@ -64,20 +76,37 @@ public record Release(Stage stage, Mistake mistake) {
     return mistake == Mistake.NONE;
   }
 
-  /** Returns a new state machine. */
+  /** Returns a new state machine. A mistake has a class of its own, as it has other code. */
   public Shop<?, ?> create(Meter meter) {
-    if (mistake == Mistake.DROPPED_TABLE) {
-      return new Shops.WithoutDocuments(this, meter);
-    } else if (mistake == Mistake.EARLY_CLEAN_UP) {
-      return new Shops.Clean(of(Stage.CLEAN), meter);
-    }
-    return switch (stage) {
-      case FIRST -> new Shops.First(this, meter);
-      case RESHAPED -> new Shops.Reshaped(this, meter);
-      case WITHDRAWALS, FEES -> new Shops.Extended(this, meter);
-      case MIGRATING -> new Shops.Migrating(this, meter);
-      case CLEAN -> new Shops.Clean(this, meter);
+    return switch (mistake) {
+      case DROPPED_TABLE -> new Shops.WithoutDocuments(this, meter);
+      case HIDDEN_CHANGE -> new Shops.Trimmed(this, meter);
+      case MISREAD_RESULT -> new Shops.Retyped(this, meter);
+      case EARLY_CLEAN_UP -> new Shops.Clean(of(Stage.CLEAN), meter);
+      case NONE ->
+          switch (stage) {
+            case FIRST -> new Shops.First(this, meter);
+            case RESHAPED -> new Shops.Reshaped(this, meter);
+            case WITHDRAWALS, FEES -> new Shops.Extended(this, meter);
+            case MIGRATING -> new Shops.Migrating(this, meter);
+            case CLEAN -> new Shops.Clean(this, meter);
+          };
+      default ->
+          switch (stage) {
+            case FIRST -> new Shops.First(this, meter) {};
+            case RESHAPED -> new Shops.Reshaped(this, meter) {};
+            case WITHDRAWALS, FEES -> new Shops.Extended(this, meter) {};
+            case MIGRATING -> new Shops.Migrating(this, meter) {};
+            case CLEAN -> new Shops.Clean(this, meter) {};
+          };
     };
+  }
+
+  /** Returns the query for the terms, with the classes of this release. */
+  public Object showTerms() {
+    return mistake == Mistake.MISREAD_RESULT
+        ? new Requests.Retyped.ShowTerms()
+        : new Requests.ShowTerms();
   }
 
   @Override

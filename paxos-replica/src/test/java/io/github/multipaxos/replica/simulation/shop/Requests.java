@@ -2,11 +2,13 @@ package io.github.multipaxos.replica.simulation.shop;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.codec.DefaultValue;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.index.Indexed;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The commands, queries and results of the shop. The releases share these classes. */
 public final class Requests {
@@ -16,10 +18,28 @@ public final class Requests {
   private Requests() {}
 
   /** The requests of the releases from {@link Release.Stage#WITHDRAWALS} on. */
-  public sealed interface Later permits Early, Withdraw {}
+  public sealed interface Later permits Early, Withdraw, ShowTerms {}
+
+  /** The requests, results and events of the releases that have changed a default value. */
+  @SuppressWarnings("SameNameButDifferent") // the releases of an application have the same names
+  public sealed interface Retyped permits Early, Withdraw, Retyped.ShowTerms {
+    /** Leaves out the fee that it has, which earlier clients then take for 5. */
+    record Terms(@DefaultValue("7") long fee) {}
+
+    /** Leaves out the name of the busiest customer, which earlier clients then take for another. */
+    record Changed(@DefaultValue("c0") String name, long cents) {}
+
+    /** Reads the terms. */
+    record ShowTerms() implements Retyped, Query<Books, Terms> {
+      @Override
+      public Terms readFrom(Books books, Moment at) {
+        return new Terms(7);
+      }
+    }
+  }
 
   /** The requests that every release has. */
-  public sealed interface Early extends Later {}
+  public sealed interface Early extends Later, Retyped {}
 
   /** A command. Its id tells it from all others, and a repeat with a key has the same id. */
   public interface Order {
@@ -34,7 +54,10 @@ public final class Requests {
   public record Booking(String name, long amount) {}
 
   /** The event for a new balance. */
-  public record Changed(String name, long cents) {}
+  public record Changed(@DefaultValue("nobody") String name, long cents) {}
+
+  /** What the shop charges. */
+  public record Terms(@DefaultValue("5") long fee) {}
 
   /** Returns whether the customer is new. */
   public record Register(long id, String name, String mail, String city, String note)
@@ -64,7 +87,7 @@ public final class Requests {
 
   /** Returns the new balance. */
   public record Withdraw(long id, String name, long amount)
-      implements Later, Order, Command<Shop<?, ?>, Long> {
+      implements Later, Retyped, Order, Command<Shop<?, ?>, Long> {
     @Override
     public Long applyTo(Shop<?, ?> shop, Moment at) {
       return shop.debit(name, amount, at);
@@ -137,6 +160,22 @@ public final class Requests {
     @Override
     public Long applyTo(Shop<?, ?> shop, Moment at) {
       return id;
+    }
+  }
+
+  /** Changes nothing, and returns a number that follows from its id. */
+  public record Ticket(long id) implements Early, Order, Command<Shop<?, ?>, UUID> {
+    @Override
+    public UUID applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.ticket(id);
+    }
+  }
+
+  /** Reads the terms. */
+  public record ShowTerms() implements Later, Query<Books, Terms> {
+    @Override
+    public Terms readFrom(Books books, Moment at) {
+      return new Terms(7);
     }
   }
 

@@ -10,7 +10,9 @@ import io.github.multipaxos.replica.simulation.shop.Release.Mistake;
 import io.github.multipaxos.replica.simulation.shop.Release.Stage;
 import io.github.multipaxos.session.SessionId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The behaviour of a service that uses all that the manual teaches. {@link Shops} has the types of
@@ -41,7 +43,7 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
 
   @Override
   protected Class<?> eventType() {
-    return Requests.Changed.class;
+    return has(Mistake.MISREAD_EVENT) ? Requests.Retyped.Changed.class : Requests.Changed.class;
   }
 
   @Override
@@ -73,7 +75,12 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
     Optional<String> domain =
         Optional.of(order.mail().substring(order.mail().indexOf('@') + 1))
             .filter(it -> state().needsDomain(name) && !has(Mistake.WRONG_BRANCH));
-    return state().putCustomer(name, order.mail(), order.city(), order.note(), domain);
+    String city = has(Mistake.HIDDEN_CHANGE) ? order.city().toUpperCase(Locale.ROOT) : order.city();
+    return state().putCustomer(name, order.mail(), city, order.note(), domain);
+  }
+
+  UUID ticket(long id) {
+    return new UUID(id, has(Mistake.OTHER_TICKET) ? 1 : 0);
   }
 
   String close(String name) {
@@ -127,7 +134,7 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
     state().outbox().put(state().keys().next(at), new Requests.Booking(name, amount));
     long balance = Math.addExact(state().centsOf(name), amount);
     state().setCents(name, balance);
-    publish("balance/" + name + "/", new Requests.Changed(name, balance));
+    publish("balance/" + name + "/", has(Mistake.MISREAD_EVENT) ? new Requests.Retyped.Changed(name, balance) : new Requests.Changed(name, balance));
     return balance;
   }
 

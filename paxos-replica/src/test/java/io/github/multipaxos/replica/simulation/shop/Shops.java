@@ -20,13 +20,35 @@ final class Shops {
 
   /** Has renamed the town, and added the domain. */
   record Customer(
-      String mail, @StoredName("town") String city, String note, Optional<String> domain)
+      String mail, @StoredName("town") String city, String note, Optional<String> fax, Optional<String> domain)
       implements Books.Person {}
 
   record Item(String name, String article) {}
 
-  /** The customers of all releases but the first. */
+  /** The customers of the releases between the first and the last. */
   interface WithDomains extends Books {
+    @Override
+    Table<String, Customer> customers();
+
+    @Override
+    default boolean putCustomer(
+        String name, String mail, String city, String note, Optional<String> domain) {
+      return customers().put(name, new Customer(mail, city, note, faxOf(name), domain)) == null;
+    }
+  }
+
+  /** Nothing reads a fax. */
+  private static Optional<String> faxOf(String name) {
+    return Optional.of("fax of " + name).filter(it -> name.length() > 2);
+  }
+
+  /** The customers of the releases that have removed the fax. */
+  interface WithoutFaxes extends Books {
+    @RemovedComponents("fax")
+    record Customer(
+        String mail, @StoredName("town") String city, String note, Optional<String> domain)
+        implements Books.Person {}
+
     @Override
     Table<String, Customer> customers();
 
@@ -125,8 +147,8 @@ final class Shops {
     }
   }
 
-  static final class First extends Unmigrated<First.State, Requests.Early> {
-    record Customer(String mail, String town, String note) implements Books.Person {
+  static class First extends Unmigrated<First.State, Requests.Early> {
+    record Customer(String mail, String town, String note, Optional<String> fax) implements Books.Person {
       @Override
       public String city() {
         return town;
@@ -149,7 +171,7 @@ final class Shops {
       @Override
       public boolean putCustomer(
           String name, String mail, String city, String note, Optional<String> domain) {
-        return customers.put(name, new Customer(mail, city, note)) == null;
+        return customers.put(name, new Customer(mail, city, note, faxOf(name))) == null;
       }
     }
 
@@ -158,7 +180,7 @@ final class Shops {
     }
   }
 
-  static final class Reshaped extends Unmigrated<Reshaped.State, Requests.Early> {
+  static class Reshaped extends Unmigrated<Reshaped.State, Requests.Early> {
     record State(
         Table<String, Customer> customers,
         Table<Long, Books.Document> documents,
@@ -178,8 +200,34 @@ final class Shops {
     }
   }
 
-  static final class Extended extends Unmigrated<Reshaped.State, Requests.Later> {
+  static class Extended extends Unmigrated<Reshaped.State, Requests.Later> {
     Extended(Release release, Meter meter) {
+      super(release, meter);
+    }
+  }
+
+  static final class Retyped extends Unmigrated<Reshaped.State, Requests.Retyped> {
+    Retyped(Release release, Meter meter) {
+      super(release, meter);
+    }
+  }
+
+  static final class Trimmed extends Unmigrated<Trimmed.State, Requests.Later> {
+    record State(
+        Table<String, WithoutFaxes.Customer> customers,
+        Table<Long, Books.Document> documents,
+        Table<Long, Requests.Booking> outbox,
+        Tokens keys,
+        Table<SessionId, String> seats,
+        Deadlines<SessionId> ended,
+        Table<String, Books.Reminder> reminders,
+        Deadlines<String> due,
+        Table<String, Long> cents,
+        Table<String, Integer> holds,
+        Deadlines<String> expiries)
+        implements OldForm, WithoutFaxes {}
+
+    Trimmed(Release release, Meter meter) {
       super(release, meter);
     }
   }
@@ -219,7 +267,7 @@ final class Shops {
     }
   }
 
-  static final class Migrating extends Shop<Migrating.State, Requests.Later> {
+  static class Migrating extends Shop<Migrating.State, Requests.Later> {
     record State(
         Table<String, Customer> customers,
         Table<Long, Books.Document> documents,
@@ -333,10 +381,10 @@ final class Shops {
     }
   }
 
-  static final class Clean extends Shop<Clean.State, Requests.Later> {
+  static class Clean extends Shop<Clean.State, Requests.Later> {
     @RemovedComponents({"cents", "holds", "expiries"})
     record State(
-        Table<String, Customer> customers,
+        Table<String, WithoutFaxes.Customer> customers,
         Table<Long, Books.Document> documents,
         Table<Long, Requests.Booking> outbox,
         Tokens keys,
@@ -347,7 +395,7 @@ final class Shops {
         Table<String, BigDecimal> balances,
         Table<Item, Integer> items,
         Deadlines<Item> itemExpiries)
-        implements NewForm, WithDomains {
+        implements NewForm, WithoutFaxes {
       @Override
       public boolean needsDomain(String name) {
         return true;

@@ -1,0 +1,332 @@
+package io.github.multipaxos.testkit.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.SafetyViolation;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
+import io.github.multipaxos.testkit.simulation.engine.Driver;
+import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.watch.FeedReader;
+import io.github.multipaxos.watch.Update;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Rule L21: what callers see of a member whose release has changed. */
+class NewReleaseTest {
+  private static final Duration SETTLED = Duration.ofSeconds(5);
+  private static final Duration ROUND_TRIP = Duration.ofMillis(2);
+
+  /** The new release takes a fee from a deposit of this size. */
+  private static final long LARGE = 100;
+
+  private final Map<Integer, Account> accounts = new HashMap<>();
+  private DrivenCluster<Long, Long> cluster;
+  private Driver driver;
+
+  private static class Account implements StateMachine<Long, Long> {
+    final Feed<Long> feed = Feed.retaining(1 << 20, it -> Long.BYTES);
+    long balance;
+    Runnable onDigest = () -> {};
+
+    long feeFor(long amount) {
+      return 0;
+    }
+
+    @Override
+    public Long apply(Long amount, Moment at) {
+      balance += amount - feeFor(amount);
+      feed.publish("", balance);
+      return balance;
+    }
+
+    @Override
+    public long digest() {
+      onDigest.run();
+      return balance;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      long captured = balance;
+      return out -> new DataOutputStream(out).writeLong(captured);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      balance = new DataInputStream(in).readLong();
+    }
+  }
+
+  private static final class WithFee extends Account {
+    @Override
+    long feeFor(long amount) {
+      return amount == LARGE ? 1 : 0;
+    }
+  }
+
+  private void start(int id, Account release) {
+    accounts.put(id, release);
+    cluster.kill(id);
+    cluster.start(id, PaxosNode.builder(release, Codec.longs()).feed(release.feed));
+    cluster.process(id).stopOn(SafetyViolation.class);
+  }
+
+  /** Founds a cluster that member 1 leads, with a balance of 10. */
+  private void found(int replicas) {
+    cluster = new DrivenCluster<>(replicas);
+    driver = cluster.driver();
+    cluster.delays().roundTrips(Math.max(3, replicas), ROUND_TRIP);
+    for (int id = 1; id <= replicas; id++) {
+      start(id, new Account());
+    }
+    driver.elect(1);
+    driver.await(cluster.node(1).propose(10L));
+    driver.advance(SETTLED);
+  }
+
+  private void foundWithWitness() {
+    found(2);
+    cluster.start(3, PaxosNode.witness());
+    driver.await(cluster.node(1).changeMembers(to -> to.addWitness(3, "memory:3")));
+    driver.advance(SETTLED);
+  }
+
+  private void upgrade(int id) {
+    start(id, new WithFee());
+    driver.await(cluster.node(id).whenReady());
+  }
+
+  private CompletableFuture<Long> read(int id, Consistency level) {
+    Account account = accounts.get(id);
+    return cluster.node(id).read(level, () -> account.balance);
+  }
+
+  private Duration timeOfDeposit(int id) {
+    long began = driver.nanos();
+    driver.await(cluster.node(id).propose(1L));
+    return Duration.ofNanos(driver.nanos() - began);
+  }
+
+  /** Has a member take the fee, and reads from it in every way until it has stopped or refuses. */
+  private List<CompletableFuture<Long>> callsAfterTheFee(int id) {
+    List<CompletableFuture<Long>> calls = new ArrayList<>(List.of(cluster.node(id).propose(LARGE)));
+    driver.await(() -> accounts.get(id).balance == 109);
+    Stream.of(
+            Consistency.LINEARIZABLE,
+            Consistency.LEASE,
+            Consistency.atMostStale(SETTLED),
+            Consistency.LOCAL)
+        .forEach(level -> calls.add(read(id, level)));
+    driver.advance(SETTLED.multipliedBy(3));
+    return calls;
+  }
+
+  private void assertShowsNothingOfTheFee(int id) {
+    FeedReader<Long> events =
+        accounts.get(id).feed.reader("", cluster.node(id).status().appliedSlot(), () -> {});
+    List<Object> seen = new ArrayList<>();
+    accounts.get(id).onDigest = () -> seen.add(events.poll(it -> true));
+
+    List<CompletableFuture<Long>> calls = callsAfterTheFee(id);
+
+    assertThat(calls).allMatch(CompletableFuture::isCompletedExceptionally);
+    assertThatThrownBy(calls.get(0)::join).cause().isInstanceOf(OutcomeUnknownException.class);
+    assertThat(seen).isNotEmpty().noneMatch(Update.Events.class::isInstance);
+  }
+
+  @Test
+  void aFollowerShowsNoWrongStateLongAfterItsFirstComparison() {
+    found(3);
+    upgrade(2);
+    driver.advance(SETTLED);
+
+    assertShowsNothingOfTheFee(2);
+
+    assertThat(cluster.node(2).status().failure()).isPresent();
+    assertThat(driver.await(read(1, Consistency.LINEARIZABLE))).isEqualTo(110);
+  }
+
+  @Test
+  void aLeaderShowsNoWrongStateEither() {
+    found(3);
+    upgrade(2);
+    driver.await(cluster.node(1).transferLeadership(NodeId.of(2)));
+
+    assertShowsNothingOfTheFee(2);
+
+    assertThat(driver.await(read(1, Consistency.LINEARIZABLE))).isEqualTo(110);
+  }
+
+  @Test
+  void besideAWitnessTheDisputeRejectsWhatHasWaited() {
+    foundWithWitness();
+    upgrade(2);
+
+    for (CompletableFuture<Long> call : callsAfterTheFee(2)) {
+      assertThatThrownBy(call::join)
+          .cause()
+          .isInstanceOfSatisfying(
+              PaxosException.class,
+              it -> assertThat(it.code()).isEqualTo(ErrorCodes.STATE_DISPUTED));
+    }
+  }
+
+  @Test
+  void aWrongReleaseAnswersNothingHoweverOftenItIsStarted() {
+    found(3);
+    cluster.kill(2);
+    driver.await(cluster.node(1).propose(LARGE));
+
+    for (int start = 0; start < 2; start++) {
+      start(2, new WithFee());
+      CompletableFuture<Void> ready = cluster.node(2).whenReady();
+      CompletableFuture<Long> balance = read(2, Consistency.LINEARIZABLE);
+      driver.await(() -> cluster.node(2).status().failure().isPresent());
+      driver.advance(SETTLED);
+
+      assertThat(List.of(ready, balance)).allMatch(CompletableFuture::isCompletedExceptionally);
+    }
+  }
+
+  @Test
+  void rightAnswersAndEventsCostAFewRoundTripsUntilAMajorityHasTheRelease() {
+    found(3);
+    Duration usual = timeOfDeposit(2);
+    upgrade(2);
+    FeedReader<Long> events =
+        accounts.get(2).feed.reader("", cluster.node(2).status().appliedSlot(), () -> {});
+
+    assertThat(timeOfDeposit(2)).isGreaterThan(usual).isLessThan(ROUND_TRIP.multipliedBy(10));
+    assertThat(events.poll(it -> true)).isInstanceOf(Update.Events.class);
+    assertThat(timeOfDeposit(3)).isEqualTo(usual);
+
+    upgrade(3);
+    driver.advance(SETTLED);
+    assertThat(List.of(timeOfDeposit(2), timeOfDeposit(3))).containsOnly(usual);
+  }
+
+  @Test
+  void theNewMemberIsNotReadyBeforeItsFirstComparison() {
+    found(3);
+    cluster.kill(3);
+    driver.await(cluster.node(1).propose(1L));
+    cluster.process(1).holdStateMachine(true);
+    cluster.kill(2);
+    start(2, new WithFee());
+    CompletableFuture<Void> ready = cluster.node(2).whenReady();
+
+    driver.await(() -> cluster.node(2).details().warnings().toString().contains("has been compared"));
+
+    assertThat(cluster.node(2).details().health().isReady()).isFalse();
+    assertThat(ready).isNotDone();
+    cluster.process(1).holdStateMachine(false);
+    driver.await(ready);
+  }
+
+  @Test
+  void anUnchangedReleaseDoesNotWaitAndARollbackOnlyOnce() {
+    found(3);
+    Duration usual = timeOfDeposit(2);
+
+    start(2, new Account());
+    assertThat(driver.await(read(2, Consistency.LINEARIZABLE))).isEqualTo(11);
+    assertThat(timeOfDeposit(2)).isEqualTo(usual);
+
+    upgrade(2);
+    start(2, new Account());
+    driver.await(cluster.node(2).whenReady());
+    driver.advance(Duration.ofMillis(500));
+    assertThat(timeOfDeposit(2)).isEqualTo(usual);
+  }
+
+  @Test
+  void aRollbackDoesNotShowTheSnapshotOfTheWrongRelease() {
+    found(3);
+    upgrade(2);
+    var unused = cluster.node(2).propose(LARGE);
+    driver.await(() -> accounts.get(2).balance == 109);
+    driver.await(cluster.node(2).snapshot());
+
+    start(2, new Account());
+    CompletableFuture<Long> balance = read(2, Consistency.LOCAL);
+    driver.advance(SETTLED);
+
+    assertThat(accounts.get(2).balance).isEqualTo(109);
+    assertThat(balance).isCompletedExceptionally();
+  }
+
+  @Test
+  void aMajorityWithAWitnessDoesNotWait() {
+    foundWithWitness();
+    Duration usual = timeOfDeposit(1);
+    cluster.kill(1);
+
+    upgrade(2);
+
+    assertThat(timeOfDeposit(2)).isEqualTo(usual);
+  }
+
+  @Test
+  void whatHasWaitedIsAnsweredWhenTheOtherReplicaLeavesOrFallsBehind() {
+    foundWithWitness();
+    upgrade(2);
+    driver.await(cluster.node(1).transferLeadership(NodeId.of(2)));
+    cluster.process(1).holdStateMachine(true);
+
+    assertThat(driver.await(cluster.node(2).propose(1L))).isEqualTo(11);
+
+    cluster.process(1).holdStateMachine(false);
+    driver.advance(SETTLED);
+    CompletableFuture<Long> deposit = cluster.node(2).propose(1L);
+    cluster.kill(1);
+    assertThat(driver.await(deposit)).isEqualTo(12);
+  }
+
+  @Test
+  void aMemberWithoutPeersAnswersLocalReads() {
+    found(3);
+    cluster.kill(1);
+    cluster.kill(3);
+
+    start(2, new WithFee());
+
+    assertThat(driver.await(read(2, Consistency.LOCAL))).isIn(0L, 10L);
+  }
+
+  @Test
+  void aSoleMemberStopsAtAnotherReplayBeforeItAnswers() {
+    found(1);
+    driver.await(cluster.node(1).propose(LARGE));
+    driver.advance(SETTLED);
+
+    start(1, new WithFee());
+    CompletableFuture<Long> balance = read(1, Consistency.LOCAL);
+    driver.advance(SETTLED);
+
+    assertThat(balance).isCompletedExceptionally();
+    assertThat(cluster.node(1).status().failure().orElseThrow()).contains("gives another state");
+    start(1, new Account());
+    assertThat(driver.await(read(1, Consistency.LINEARIZABLE))).isEqualTo(110);
+  }
+}
