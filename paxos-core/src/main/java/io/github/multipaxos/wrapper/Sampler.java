@@ -4,6 +4,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,15 @@ public interface Sampler {
   record Digest(long slot, long content, long order) {}
 
   /**
+   * What the components of the state have added to the digest after a slot.
+   *
+   * @param commands a hash of the commands that were applied or skipped up to that slot
+   */
+  record Values(long slot, long commands, List<TableValues> tables) {
+    public static final Values NONE = new Values(0, 0, List.of());
+  }
+
+  /**
    * Takes the sample that is due, or waits for the hash of the last one.
    *
    * @return false if that would take time that it does not have. It has then done nothing
@@ -57,9 +67,17 @@ public interface Sampler {
     return null;
   }
 
-  /** Returns what each component adds to the digest, if the state has tables. */
+  /** Tells which sums to keep of the rows of each table, before any command (rule RL4). */
+  default void keepSums(Function<String, Optional<ComponentSums>> ofTable) {}
+
+  /** Returns what each component of the present state adds to the digest; empty if not known. */
   default List<TableValues> values() {
     return List.of();
+  }
+
+  /** Returns the values in the last {@link #digest}, which was that of the given slot. */
+  default Values digested(long slot, long commands) {
+    return new Values(slot, commands, values());
   }
 
   /** Returns whether the table with a stored name is an outbox. */

@@ -209,6 +209,7 @@ class ChangedTablesTest {
       cluster.propose(1, "ann");
       cluster.rest();
       cluster.voidFact(1, "values-0");
+      cluster.voidFact(1, "sums-0");
 
       cluster.start(1, Change.TABLE.release(true));
       cluster.rest();
@@ -256,7 +257,17 @@ class ChangedTablesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"TABLE,13", "TABLE,14", "COMPONENT,13", "COMPONENT,14", "DEFAULT,14", "DISCARD,14"})
+  @CsvSource({
+    "TABLE,13",
+    "TABLE,14",
+    "COMPONENT,13",
+    "COMPONENT,14",
+    "DEFAULT,14",
+    "DISCARD,14",
+    "COMPONENT,15",
+    "DEFAULT,15",
+    "DISCARD,15"
+  })
   void aRightReleaseIsRolledBackAndDeployedUnderLoad(Change change, int level) {
     try (var cluster = DrivenReplicas.atLevel(level, 3, First::new)) {
       cluster.propose(2, "ann");
@@ -282,7 +293,7 @@ class ChangedTablesTest {
 
   @Test
   void noDigestLeavesOutAnOutboxWhoseRowsItWouldRelease() {
-    try (var cluster = new DrivenReplicas(3, Sending::new)) {
+    try (var cluster = DrivenReplicas.atLevel(14, 3, Sending::new)) {
       cluster.start(3, SendingLess::new);
       cluster.rest();
       cluster.propose(1, "ann");
@@ -298,9 +309,14 @@ class ChangedTablesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"TABLE,", "COMPONENT,the values of last and notes with"})
-  void membersNameWhatTheyLeaveOut(Change change, String warning) {
-    try (var cluster = new DrivenReplicas(3, First::new)) {
+  @CsvSource({
+    "TABLE,14,",
+    "COMPONENT,14,the values of last and notes with",
+    "COMPONENT,15,the values of last and notes.stars with",
+    "DEFAULT,15,"
+  })
+  void membersNameWhatTheyLeaveOut(Change change, int level, String warning) {
+    try (var cluster = DrivenReplicas.atLevel(level, 3, First::new)) {
       cluster.start(3, change.release(false));
       cluster.rest();
       cluster.propose(1, "ann");

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.apply;
 
+import io.github.multipaxos.node.state.hash.ComponentCensus;
 import io.github.multipaxos.node.state.hash.KeyCensus;
 import io.github.multipaxos.node.state.hash.ValueCensus;
 import io.github.multipaxos.spi.LocalFacts;
@@ -25,10 +26,16 @@ final class StoredKeys {
   private static final String AGREED_VALUES = "values-";
   private static final String STOPPED_VALUES = "last-values-";
 
+  private static final String AGREED_SUMS = "sums-";
+  private static final String STOPPED_SUMS = "last-sums-";
+  private static final int MAX_NAMED = 5;
+
   private final @Nullable LocalFacts facts;
   private final List<KeyCensus> expected = new ArrayList<>();
   private final List<ValueCensus> agreedValues = new ArrayList<>();
   private final List<ValueCensus> stoppedValues = new ArrayList<>();
+  private final List<ComponentCensus> agreedSums = new ArrayList<>();
+  private final List<ComponentCensus> stoppedSums = new ArrayList<>();
   private final Set<Long> slots = new HashSet<>();
   private final long lastSlot;
   private long agreedSlot; // used by the protocol thread only
@@ -47,15 +54,24 @@ final class StoredKeys {
       read(facts, STOPPED, KeyCensus::decode, expected);
       read(facts, AGREED_VALUES, ValueCensus::decode, agreedValues);
       read(facts, STOPPED_VALUES, ValueCensus::decode, stoppedValues);
+      read(facts, AGREED_SUMS, ComponentCensus::decode, agreedSums);
+      read(facts, STOPPED_SUMS, ComponentCensus::decode, stoppedSums);
       expected.removeIf(it -> it.slot() < hashedSlot);
       agreedValues.removeIf(it -> it.slot() != hashedSlot);
+      agreedSums.removeIf(it -> it.hashedSlot() != hashedSlot);
       // A release of the library that stores no values may have run since, and voided the keys.
       stoppedValues.removeIf(it -> expected.stream().noneMatch(keys -> keys.slot() == it.slot()));
+      stoppedSums.removeIf(
+          it ->
+              stoppedValues.stream()
+                  .noneMatch(
+                      values -> values.slot() == it.slot() && values.release() == it.release()));
     } else if (facts != null) {
       forget(facts);
     }
     expected.forEach(it -> slots.add(it.slot()));
     agreedValues.forEach(it -> slots.add(it.slot()));
+    agreedSums.forEach(it -> slots.add(it.slot()));
     lastSlot = slots.stream().max(Long::compare).orElse(0L);
   }
 
@@ -85,15 +101,25 @@ final class StoredKeys {
   }
 
   /**
-   * Names tables that have other values in the replay. No majority has confirmed those of a stop,
-   * so they bind only a release with other names: a rollback that changes no name must not fail.
+   * Names components of rows, or else tables, that have other values in the replay. No majority has
+   * confirmed those of a stop, so they bind only a release with other names: a rollback that
+   * changes no name must not fail.
    */
   Optional<String> differenceIn(ValueCensus replay) {
-    return Stream.concat(
+    Stream<ComponentCensus> sums =
+        Stream.concat(
+            agreedSums.stream(),
+            stoppedSums.stream().filter(it -> it.release() != replay.release()));
+    Stream<ValueCensus> values =
+        Stream.concat(
             agreedValues.stream(),
-            stoppedValues.stream().filter(it -> it.release() != replay.release()))
-        .flatMap(it -> it.differenceIn(replay).stream())
-        .findFirst();
+            stoppedValues.stream().filter(it -> it.release() != replay.release()));
+    return listed(sums.flatMap(it -> it.differingIn(replay.components())))
+        .or(() -> listed(values.flatMap(it -> it.differingIn(replay))));
+  }
+
+  private static Optional<String> listed(Stream<String> names) {
+    return names.distinct().limit(MAX_NAMED).reduce((one, other) -> one + " and " + other);
   }
 
   /** Returns whether a release with other names is known to have stored the agreed hash. */
@@ -105,6 +131,7 @@ final class StoredKeys {
   private static void forget(LocalFacts facts) {
     forget(facts, List.of(AGREED, STOPPED), KeyCensus.NONE.encode().get(0));
     forget(facts, List.of(AGREED_VALUES, STOPPED_VALUES), ValueCensus.NONE.encode().get(0));
+    forget(facts, List.of(AGREED_SUMS, STOPPED_SUMS), ComponentCensus.NONE.encode().get(0));
   }
 
   private static void forget(LocalFacts facts, List<String> names, byte[] none) {
@@ -125,13 +152,17 @@ final class StoredKeys {
   void rememberAgreed(ValueCensus census) {
     if (census.slot() > agreedValuesSlot) {
       agreedValuesSlot = census.slot();
-      write(AGREED_VALUES, census.encode());
+      if (!census.tables().isEmpty()) {
+        write(AGREED_VALUES, census.encode());
+      }
+      write(AGREED_SUMS, census.components().encode());
     }
   }
 
   void rememberStop(KeyCensus keys, ValueCensus values) {
     write(STOPPED, keys.encode());
     write(STOPPED_VALUES, values.encode());
+    write(STOPPED_SUMS, values.components().encode());
   }
 
   private void write(String name, List<byte[]> pages) {

@@ -3,10 +3,12 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.node.state.hash.ComponentCensus;
 import io.github.multipaxos.node.state.hash.DigestScope;
 import io.github.multipaxos.node.state.hash.ValueCensus;
 import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.names.ReleaseNames;
+import io.github.multipaxos.node.state.names.RowShape;
 import io.github.multipaxos.node.state.names.TableForms;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.protocol.step.LevelRules;
@@ -14,6 +16,7 @@ import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableValues;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,18 +25,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the values of tables comparable between releases that have removed something (rule RL4).
  * Every removal changes the version of the digest. The log has the names of all members, so the
- * replicas can choose one version, and leave out the same changed tables. Used by the thread that
- * applies, unless a method says otherwise.
+ * replicas can choose one version, and leave out the same changed components. Used by the thread
+ * that applies, unless a method says otherwise.
  */
 public final class ValueComparison {
 
   /** The hash of the majority arrives within a few heartbeats, so older ones are never wanted. */
   private static final int MAX_RECENT = 128;
+
+  private static final int MAX_NAMED = 20;
 
   private final @Nullable Sampler sampler;
   private final @Nullable TableForms own;
@@ -42,13 +48,18 @@ public final class ValueComparison {
   private @Nullable MemberNames seenNames;
   private @Nullable ClusterConfiguration seenMembers;
   private volatile DigestScope scope = DigestScope.OWN;
+  private @Nullable Hashed confirmed; // used by the protocol thread only
 
-  private record Hashed(StateHash hash, ValueCensus census) {}
+  private record Hashed(StateHash hash, Sampler.Values values, DigestScope scope) {}
 
   ValueComparison(ReleaseNames names, @Nullable Sampler sampler) {
     this.sampler = sampler;
     own = TableForms.of(names.state()).orElse(null);
     release = 31 * names.commands().hashCode() + names.state().hashCode();
+    if (own != null && sampler != null) {
+      TableForms forms = own;
+      sampler.keepSums(table -> forms.shapeOf(table).flatMap(RowShape::noSums));
+    }
   }
 
   /** Returns what the digest covers while the members have these names. */
@@ -57,8 +68,9 @@ public final class ValueComparison {
     if (own != null && (names != seenNames || members != seenMembers)) {
       seenNames = names;
       seenMembers = members;
+      LevelRules rules = LevelRules.of(members.versions());
       scope =
-          LevelRules.of(members.versions()).hasReleaseChecks()
+          (own.hasTables() ? rules.hasReleaseChecks() : rules.hasComponentSums())
               ? choose(own, names, members)
               : DigestScope.OWN;
     }
@@ -84,59 +96,157 @@ public final class ValueComparison {
     int common = Collections.max(votersByVersion.entrySet(), Map.Entry.comparingByValue()).getKey();
     Set<String> changed = new TreeSet<>();
     related.forEach(one -> related.forEach(other -> changed.addAll(one.changedIn(other))));
+    LevelRules rules = LevelRules.of(members.versions());
+    Map<String, Map<Integer, Integer>> kept = new HashMap<>();
+    int scopeHash = changed.toString().hashCode();
+    for (String table : rules.hasComponentSums() ? changed : Set.<String>of()) {
+      Set<Integer> ids = commonIds(table, related);
+      scopeHash = 31 * scopeHash + ids.hashCode();
+      List<RowShape.Part> parts = partsOf(table);
+      for (int position = 0; position < parts.size(); position++) {
+        if (ids.contains(parts.get(position).id())) {
+          kept.computeIfAbsent(table, it -> new HashMap<>())
+              .put(position, parts.get(position).id());
+        }
+      }
+    }
     // An equal digest releases the rows of an outbox, so it must cover them (rule TB12).
-    if (LevelRules.of(members.versions()).comparesSeparately()
+    if (rules.comparesSeparately()
         && !changed.isEmpty()
         && sampler != null
-        && changed.stream().noneMatch(sampler::isOutbox)) {
-      return new DigestScope(
-          common - mine.version() + (changed.toString().hashCode() | 1), changed);
+        && changed.stream().noneMatch(it -> sampler.isOutbox(it) && !kept.containsKey(it))) {
+      return new DigestScope(common - mine.version() + (scopeHash | 1), changed, kept);
     }
     // Earlier releases of the library know only the version of their own whole digest.
     boolean isAlike =
         related.stream().allMatch(it -> it.version() != common || it.changedIn(mine).isEmpty());
-    return isAlike ? new DigestScope(common - mine.version(), Set.of()) : DigestScope.OWN;
+    return isAlike ? new DigestScope(common - mine.version(), Set.of(), Map.of()) : DigestScope.OWN;
+  }
+
+  /** Returns the components that all releases with a table have; none if one has removed it. */
+  private static Set<Integer> commonIds(String table, List<TableForms> releases) {
+    if (releases.stream().anyMatch(it -> it.hasRemoved(table))) {
+      return Set.of();
+    }
+    return releases.stream()
+        .flatMap(it -> it.shapeOf(table).stream())
+        .map(it -> it.parts().stream().map(RowShape.Part::id).collect(Collectors.toSet()))
+        .reduce((one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet()))
+        .orElse(Set.of());
+  }
+
+  private List<RowShape.Part> partsOf(String table) {
+    return own == null ? List.of() : own.shapeOf(table).map(RowShape::parts).orElse(List.of());
   }
 
   /** Returns the values of all components after a slot. */
   ValueCensus census(long slot, long commands) {
-    return census(slot, commands, Set.of());
+    return sampler == null
+        ? ValueCensus.NONE
+        : census(slot, new Sampler.Values(slot, commands, sampler.values()), DigestScope.OWN);
   }
 
-  private ValueCensus census(long slot, long commands, Set<String> leftOut) {
-    if (own == null || sampler == null) {
+  private ValueCensus census(Hashed hashed) {
+    return census(hashed.hash.slot(), hashed.values, hashed.scope);
+  }
+
+  private ValueCensus census(long hashedSlot, Sampler.Values of, DigestScope within) {
+    if (own == null) {
       return ValueCensus.NONE;
     }
-    List<ValueCensus.Sum> sums = new ArrayList<>();
-    for (TableValues values : sampler.values()) {
-      own.of(values.table())
-          .filter(it -> !leftOut.contains(values.table()))
-          .ifPresent(form -> sums.add(new ValueCensus.Sum(values.table(), form, values.sum())));
+    List<ValueCensus.Sum> tables = new ArrayList<>();
+    List<ComponentCensus.Sum> components = new ArrayList<>();
+    for (TableValues values : of.tables()) {
+      String table = values.table();
+      if (own.hasTables() && !within.leftOut().contains(table)) {
+        own.of(table).ifPresent(form -> tables.add(new ValueCensus.Sum(table, form, values.sum())));
+      }
+      List<RowShape.Part> parts = partsOf(table);
+      for (int position = 0; position < parts.size(); position++) {
+        if (within.covers(table, position)) {
+          RowShape.Part part = parts.get(position);
+          components.add(new ComponentCensus.Sum(part.id(), values.sumAt(position), part.name()));
+        }
+      }
     }
-    return new ValueCensus(slot, commands, release, sums);
+    return new ValueCensus(
+        hashedSlot,
+        of.commands(),
+        release,
+        tables,
+        new ComponentCensus(of.slot(), of.commands(), release, hashedSlot, components));
   }
 
-  /** Keeps the values that a hash of the present state covers, until a majority confirms it. */
-  void onHashed(StateHash hash, long commands) {
-    if (own != null) {
-      recent.put(hash.slot(), new Hashed(hash, census(hash.slot(), commands, scope.leftOut())));
+  /** Keeps the values that a hash covers, until a majority confirms it. */
+  void onHashed(StateHash hash, Sampler.Values values) {
+    if (own != null && !values.tables().isEmpty()) {
+      recent.put(hash.slot(), new Hashed(hash, values, scope));
       if (recent.size() > MAX_RECENT) {
         recent.pollFirstEntry();
       }
     }
   }
 
-  /** Returns this replica's values, if the hash of a majority has them. Called by any thread. */
+  /**
+   * Returns this replica's values, once for each hash of a majority that has them. Called by the
+   * protocol thread.
+   */
   public Optional<ValueCensus> confirmedBy(StateHash agreed) {
-    return Optional.ofNullable(recent.get(agreed.slot()))
-        .filter(it -> HashPart.DIGEST.isEqual(it.hash, agreed))
-        .map(Hashed::census);
+    Hashed hashed = recent.get(agreed.slot());
+    if (hashed == null
+        || hashed.equals(confirmed)
+        || !HashPart.DIGEST.isEqual(hashed.hash, agreed)) {
+      return Optional.empty();
+    }
+    confirmed = hashed;
+    return Optional.of(census(hashed));
+  }
+
+  /**
+   * Says where to look if the digest differs from that of a majority, whose hash is too short to
+   * name a table. Called by the protocol thread.
+   */
+  public Optional<String> hintOnDifferenceFrom(StateHash agreed) {
+    Hashed hashed = recent.get(agreed.slot());
+    if (hashed == null || !HashPart.differing(hashed.hash, agreed).contains(HashPart.DIGEST)) {
+      return Optional.empty();
+    }
+    Set<ComponentCensus.Sum> before =
+        Set.copyOf(confirmed == null ? List.of() : census(confirmed).components().sums());
+    List<String> written =
+        census(hashed).components().sums().stream()
+            .filter(it -> confirmed == null ? it.sum() != 0 : !before.contains(it))
+            .map(ComponentCensus.Sum::name)
+            .filter(it -> !it.startsWith("paxos:"))
+            .distinct()
+            .toList();
+    List<String> names =
+        written.stream()
+            .filter(it -> written.stream().noneMatch(part -> part.startsWith(it + ".")))
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The values that this replica has written since its last equal comparison are in "
+                + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)))
+                + (names.size() > MAX_NAMED ? " and other components" : ""));
   }
 
   /** Names the components of this release that its digest leaves out. Called by any thread. */
   Optional<NodeWarning> warning() {
-    return scope.leftOut().stream()
-        .filter(it -> own != null && own.of(it).isPresent())
+    DigestScope present = scope;
+    Set<String> names = new TreeSet<>();
+    for (String table : present.leftOut()) {
+      List<RowShape.Part> parts = partsOf(table);
+      for (int position = 0; position < parts.size(); position++) {
+        String name = parts.get(position).name();
+        if (!present.covers(table, position)
+            && names.stream().noneMatch(it -> name.startsWith(it + "."))) {
+          names.add(name);
+        }
+      }
+    }
+    return names.stream()
         .reduce((one, other) -> one + " and " + other)
         .map(
             it ->

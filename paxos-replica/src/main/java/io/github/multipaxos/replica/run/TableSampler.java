@@ -4,10 +4,13 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.outbox.OutboxTables;
+import io.github.multipaxos.wrapper.ComponentSums;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableKeys;
 import io.github.multipaxos.wrapper.TableValues;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Gives the node the digest of tables. That digest is always current, so no sample is needed. */
@@ -42,6 +45,11 @@ final class TableSampler implements Sampler {
   @Override
   public List<TableKeys> keys() {
     return transactions.store().keys();
+  }
+
+  @Override
+  public void keepSums(Function<String, Optional<ComponentSums>> ofTable) {
+    transactions.store().backing().keepSums(ofTable);
   }
 
   @Override

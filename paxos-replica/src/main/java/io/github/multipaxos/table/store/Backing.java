@@ -8,6 +8,7 @@ import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.table.tree.TreeStore;
+import io.github.multipaxos.wrapper.ComponentSums;
 import io.github.multipaxos.wrapper.DiskTables;
 import java.io.Closeable;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,7 @@ public final class Backing implements DiskTables, DiskTables.Place {
   private final Journal journal;
   private volatile @Nullable TreeStore disk;
   private @Nullable Closeable files;
+  private Function<String, Optional<ComponentSums>> noSums = table -> Optional.empty();
 
   Backing(List<Slot> slots, Access access, Journal journal) {
     this.slots = slots;
@@ -127,7 +130,16 @@ public final class Backing implements DiskTables, DiskTables.Place {
 
   /** Returns no rows. The one row of a cell stays in the heap. */
   Rows empty(RowFormat format, List<IndexFunction> indexes) {
-    return Rows.empty(format, indexes, format.kind() == RowFormat.Kind.CELL ? null : disk, access);
+    Rows rows =
+        Rows.empty(format, indexes, format.kind() == RowFormat.Kind.CELL ? null : disk, access);
+    noSums.apply(format.name()).ifPresent(rows::keepSums);
+    return rows;
+  }
+
+  /** Has the present rows, and all that replace them, keep these sums. Called between two calls. */
+  public void keepSums(Function<String, Optional<ComponentSums>> ofTable) {
+    noSums = ofTable;
+    slots.forEach(it -> ofTable.apply(it.format().name()).ifPresent(it.live()::keepSums));
   }
 
   void afterCommit() {

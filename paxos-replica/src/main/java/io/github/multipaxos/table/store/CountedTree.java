@@ -6,6 +6,7 @@ import io.github.multipaxos.table.heap.HeapTree;
 import io.github.multipaxos.table.tree.KeyCodec;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.table.tree.TreeStore;
+import io.github.multipaxos.wrapper.ComponentSums;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ final class CountedTree {
     private final long oldBytes = heapBytes;
     private final long oldSum = sum;
     private final long oldKeySum = keySum;
+    private final @Nullable ComponentSums oldComponents = components;
     private final long oldEncoded = encodedBytes;
     private final Tree.@Nullable Position changed;
     private final @Nullable Tree replaced;
@@ -39,6 +41,7 @@ final class CountedTree {
       heapBytes = oldBytes;
       sum = oldSum;
       keySum = oldKeySum;
+      components = oldComponents;
       encodedBytes = oldEncoded;
       firstKey = null;
     }
@@ -50,6 +53,7 @@ final class CountedTree {
   private long heapBytes;
   private long sum;
   private long keySum;
+  private @Nullable ComponentSums components;
   private long encodedBytes;
   private long movedBytes;
 
@@ -140,6 +144,16 @@ final class CountedTree {
     return keySum;
   }
 
+  /** Returns null unless the sums of the components of the values are kept. */
+  @Nullable ComponentSums components() {
+    return components;
+  }
+
+  /** Like {@link #add}, this is undone with the last {@link #set}. */
+  void setComponents(@Nullable ComponentSums sums) {
+    components = sums;
+  }
+
   long encodedBytes() {
     return encodedBytes;
   }
@@ -151,6 +165,7 @@ final class CountedTree {
     heapBytes = 0;
     sum = 0;
     keySum = 0;
+    components = components == null ? null : components.cleared();
     encodedBytes = 0;
     firstKey = null;
   }
@@ -170,6 +185,7 @@ final class CountedTree {
     CountedTree fork = new CountedTree(keys, view);
     fork.size = size;
     fork.keySum = keySum;
+    fork.components = components;
     fork.encodedBytes = encodedBytes;
     fork.add(heapBytes, sum);
     return fork;

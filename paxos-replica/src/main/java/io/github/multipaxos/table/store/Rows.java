@@ -9,10 +9,12 @@ import io.github.multipaxos.table.heap.HeapTree;
 import io.github.multipaxos.table.tree.KeyCodec;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.table.tree.TreeStore;
+import io.github.multipaxos.wrapper.ComponentSums;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +121,8 @@ final class Rows implements StoredRows, Place {
         indexes.stream().map(it -> it.new Indexing()).toList();
     private long encodedBytes;
     private long keySum;
+    private @Nullable ComponentSums sums =
+        Optional.ofNullable(components()).map(ComponentSums::cleared).orElse(null);
 
     @Override
     public void add(Object given, byte[] value) {
@@ -127,6 +131,7 @@ final class Rows implements StoredRows, Place {
       encodedBytes += keyBytes.length + value.length;
       long ofKey = RowHash.add(seed, keyBytes);
       keySum += ofKey;
+      sums = sums == null ? null : sums.after(ofKey, null, value);
       long hash = hashOf(ofKey, value);
       rows.add(key, value, ROW_BYTES + keys().heapBytes(key) + value.length, hash);
       if (times != null) {
@@ -142,6 +147,7 @@ final class Rows implements StoredRows, Place {
       CountedTree loaded = rows.finish(twice);
       loaded.addEncoded(encodedBytes);
       loaded.addKey(keySum);
+      loaded.setComponents(sums);
       return new Rows(
           format,
           seed,
@@ -284,6 +290,22 @@ final class Rows implements StoredRows, Place {
     return byKey.keySum();
   }
 
+  /** Returns null unless {@link #keepSums} was called. */
+  @Nullable ComponentSums components() {
+    return byKey.components();
+  }
+
+  /** Adds the present rows to the sums of no rows, and all later changes too (rule RL4). */
+  void keepSums(ComponentSums none) {
+    ComponentSums sums = none;
+    if (size() > 0) {
+      for (Tree.Cursor row = tree().scan(KeyRange.ALL, false); row.advance(); ) {
+        sums = sums.after(RowHash.add(seed, format.encodeKey(row.key())), null, row.value());
+      }
+    }
+    byKey.setComponents(sums);
+  }
+
   /** Returns the estimated size, without that of the indexes. */
   long heapBytes() {
     return byKey.heapBytes() + (timers == null ? 0 : timers.entries().heapBytes());
@@ -332,6 +354,10 @@ final class Rows implements StoredRows, Place {
     byKey.addEncoded(
         (value == null ? 0 : keyBytes + value.length) - (old == null ? 0 : keyBytes + old.length));
     byKey.addKey((value == null ? 0 : ofKey) - (old == null ? 0 : ofKey));
+    ComponentSums sums = byKey.components();
+    if (sums != null) {
+      byKey.setComponents(sums.after(ofKey, old, value));
+    }
     if (old != null) {
       byKey.add(-overhead - old.length, -hashOf(ofKey, old));
       if (timers != null) {

@@ -621,10 +621,11 @@ public final class Store<S> {
     List<TableValues> values = new ArrayList<>();
     for (Slot slot : slots) {
       if (isCompared(slot)) {
-        values.add(new TableValues(slot.part().name(), slot.live().hash()));
+        values.add(
+            new TableValues(slot.part().name(), slot.live().hash(), slot.live().components()));
       }
     }
-    tokens.forEach(it -> values.add(new TableValues(it.name(), it.hash())));
+    tokens.forEach(it -> values.add(new TableValues(it.name(), it.hash(), null)));
     return values;
   }
 

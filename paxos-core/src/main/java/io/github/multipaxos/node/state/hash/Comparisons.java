@@ -9,9 +9,7 @@ import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.wrapper.Sampler;
-import io.github.multipaxos.wrapper.TableValues;
 import io.github.multipaxos.wrapper.Wrapper;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -32,6 +30,7 @@ public final class Comparisons {
   private volatile long demandedSlot;
   private volatile Sample sample = new Sample(0, StateHash.NONE);
   private StateHash awaited = StateHash.NONE;
+  private Sampler.Values digested = Sampler.Values.NONE;
   private long secondBefore;
   private boolean isNewSecond;
 
@@ -122,21 +121,25 @@ public final class Comparisons {
     }
   }
 
-  private Sampler.Digest digest(Set<String> leftOut) {
+  private Sampler.Digest digest(DigestScope scope, long slot, long commands) {
     if (sampler == null) {
       return watched.apply(
           () -> new Sampler.Digest(Sampler.PRESENT, machine.digest(), StateMachine.NO_DIGEST));
     }
     Sampler.Digest inner = watched.apply(sampler::digest);
     Wrapper sessions = Wrapper.of(machine).orElseThrow();
-    long content = inner.content();
-    if (!leftOut.isEmpty()) {
-      for (TableValues values : sampler.values()) {
-        content -= leftOut.contains(values.table()) ? values.sum() : 0;
-      }
-    }
+    digested = sampler.digested(slot, commands);
+    boolean isWhole = scope.leftOut().isEmpty() || digested.tables().isEmpty();
+    long content = isWhole ? inner.content() : scope.adapt(inner.content(), digested.tables());
     return new Sampler.Digest(
-        inner.slot(), sessions.digestAround().applyAsLong(content), inner.order());
+        inner.slot(),
+        sessions.digestAround().applyAsLong(content),
+        isWhole ? inner.order() : StateMachine.NO_DIGEST); // The order covers every component.
+  }
+
+  /** Returns the values that the digest of the last hash covers. */
+  public Sampler.Values digested() {
+    return digested;
   }
 
   /** Returns the slot of the last sample that an erasure has asked for. Called by any thread. */
@@ -171,12 +174,13 @@ public final class Comparisons {
     try {
       Sampler.Digest digest =
           hashes.results().isSparse()
-              ? StoredResults.current().uncounted(() -> digest(scope.leftOut()))
-              : digest(scope.leftOut());
+              ? StoredResults.current().uncounted(() -> digest(scope, slot, decrees ^ skips))
+              : digest(scope, slot, decrees ^ skips);
       if (sampler != null) {
         sampler.onHashed(slot);
       }
-      StateHash own = hashes.of(slot, decrees, skips, digest, scope.versionShift());
+      int shift = digested.tables().isEmpty() ? 0 : scope.versionShift();
+      StateHash own = hashes.of(slot, decrees, skips, digest, shift);
       if (digest.slot() != Sampler.PRESENT) {
         sample = new Sample(digest.slot(), own);
       }

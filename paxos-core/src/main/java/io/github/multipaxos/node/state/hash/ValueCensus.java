@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The values that each component of the state had after a slot. A replica stores this beside its
@@ -17,8 +18,10 @@ import java.util.Optional;
  *
  * @param commands a hash of the commands that were applied or skipped up to the slot
  * @param release a hash of the names of the release that has taken the census
+ * @param components is stored by itself
  */
-public record ValueCensus(long slot, long commands, int release, List<Sum> tables) {
+public record ValueCensus(
+    long slot, long commands, int release, List<Sum> tables, ComponentCensus components) {
 
   /** The census of a state without tables, which is compared with no other. */
   public static final ValueCensus NONE = new ValueCensus(0, 0, 0, List.of());
@@ -26,7 +29,10 @@ public record ValueCensus(long slot, long commands, int release, List<Sum> table
   private static final byte FORMAT = 1;
   private static final int HEAD_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
   private static final int TABLE_BYTES = 1 + Integer.BYTES + Long.BYTES;
-  private static final int MAX_NAMED = 5;
+
+  public ValueCensus(long slot, long commands, int release, List<Sum> tables) {
+    this(slot, commands, release, tables, ComponentCensus.NONE);
+  }
 
   /** The sum of the hashes of a component's rows. It is comparable with one of the same form. */
   public record Sum(String table, int form, long sum) {
@@ -78,14 +84,12 @@ public record ValueCensus(long slot, long commands, int release, List<Sum> table
   }
 
   /** Names the components that have other values in a replay of the same commands. */
-  public Optional<String> differenceIn(ValueCensus replay) {
+  public Stream<String> differingIn(ValueCensus replay) {
     if (replay.slot != slot || replay.commands != commands) {
-      return Optional.empty();
+      return Stream.empty();
     }
     return tables.stream()
         .filter(before -> replay.tables.stream().anyMatch(before::contradicts))
-        .map(Sum::table)
-        .limit(MAX_NAMED)
-        .reduce((one, other) -> one + " and " + other);
+        .map(Sum::table);
   }
 }

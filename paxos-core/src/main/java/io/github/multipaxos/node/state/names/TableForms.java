@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.state.names;
 
 import io.github.multipaxos.node.state.names.TypeGraph.Composite;
+import io.github.multipaxos.wrapper.TableValues;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -8,12 +9,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Says for each component of a state with tables how a release hashes its rows (rule RL4). The
  * <em>form</em> of a component is a hash of all that can give equal rows other bytes: the version
  * that the application has chosen, and the removed components, default values and aliases within
- * its types. It follows from the names of the state alone, so it is known for every member.
+ * its types. It follows from the names of the state alone, so it is known for every member. A state
+ * without tables has the one component {@link TableValues#WHOLE_STATE}.
  */
 public final class TableForms {
 
@@ -23,31 +26,40 @@ public final class TableForms {
   private final Set<String> keyed = new HashSet<>();
   private final Set<String> removed = new HashSet<>();
   private final Set<String> discarded;
+  private final TypeGraph types;
+  private final Map<String, String> rowLabels = new HashMap<>();
+  private final Map<String, RowShape> shapes = new ConcurrentHashMap<>();
+  private final boolean hasTables;
 
   private TableForms(Set<String> names, int version, TypeGraph types, Composite state) {
     this.version = version;
+    this.types = types;
+    hasTables = StateNames.hasTables(names);
     discarded = RemovedTables.discardedBy(names);
     int removals = reachable(types, types.root()).stream().mapToInt(TableForms::removalsIn).sum();
     chosenVersion = version - TypeGraph.aliasesIn(names) - removals;
-    state.parts.forEach(
-        (name, label) -> {
-          String kind = state.forms.getOrDefault(name, "");
-          if (kind.startsWith("Table") || kind.startsWith("Deadlines")) {
-            keyed.add(name);
-          }
-          if (label.equals(TypeGraph.ANY) && kind.isEmpty()) {
-            removed.add(name);
-          } else {
-            int own = reachable(types, label).stream().mapToInt(TableForms::formOf).sum();
-            forms.put(name, 31 * chosenVersion + own);
-          }
-        });
+    (hasTables ? state.parts : Map.of(TableValues.WHOLE_STATE, types.root()))
+        .forEach(
+            (name, label) -> {
+              String kind = hasTables ? state.forms.getOrDefault(name, "") : "";
+              if (kind.startsWith("Table") || kind.startsWith("Deadlines")) {
+                keyed.add(name);
+              }
+              if (label.equals(TypeGraph.ANY) && kind.isEmpty()) {
+                removed.add(name);
+              } else {
+                forms.put(name, 31 * chosenVersion + formOf(reachable(types, label)));
+                Composite map = keyed.contains(name) ? types.type(label) : null;
+                rowLabels.put(
+                    name, map == null ? label : map.parts.getOrDefault("value", TypeGraph.ANY));
+              }
+            });
   }
 
-  /** Returns the forms of a release; empty unless these are the names of a state with tables. */
+  /** Returns the forms of a release; empty unless the library stores and hashes its state. */
   public static Optional<TableForms> of(Set<String> names) {
     OptionalInt version = StateNames.digestVersion(names);
-    if (!StateNames.hasTables(names) || !StateNames.isHashed(names) || version.isEmpty()) {
+    if (!StateNames.isHashed(names) || version.isEmpty()) {
       return Optional.empty();
     }
     TypeGraph types = StateNames.parts(names).get(0);
@@ -57,7 +69,7 @@ public final class TableForms {
         .map(state -> new TableForms(names, version.getAsInt(), types, state));
   }
 
-  private static Set<Composite> reachable(TypeGraph types, String label) {
+  static Set<Composite> reachable(TypeGraph types, String label) {
     Set<Composite> found = new HashSet<>();
     collect(types, label, found);
     return found;
@@ -76,16 +88,21 @@ public final class TableForms {
   }
 
   private static int removalsIn(Composite type) {
-    int sum = 0;
-    for (Map.Entry<String, String> part : type.parts.entrySet()) {
-      boolean isRemoved =
-          type.kind.equals("record")
-              && part.getValue().equals(TypeGraph.ANY)
-              && !type.required.contains(part.getKey())
-              && !type.forms.containsKey(part.getKey());
-      sum += isRemoved ? removalOf(part.getKey()) : 0;
-    }
-    return sum;
+    return type.parts.keySet().stream()
+        .filter(it -> isRemoved(type, it))
+        .mapToInt(TableForms::removalOf)
+        .sum();
+  }
+
+  static boolean isRemoved(Composite type, String part) {
+    return type.kind.equals("record")
+        && TypeGraph.ANY.equals(type.parts.get(part))
+        && !type.required.contains(part)
+        && !type.forms.containsKey(part);
+  }
+
+  static int formOf(Set<Composite> types) {
+    return types.stream().mapToInt(TableForms::formOf).sum();
   }
 
   /** A default value and an empty collection are not stored, so they decide a row's bytes too. */
@@ -107,9 +124,28 @@ public final class TableForms {
     return Optional.ofNullable(forms.get(component));
   }
 
+  public boolean hasTables() {
+    return hasTables;
+  }
+
+  /** Returns the shape of a component's rows; empty if the release lacks it. */
+  public Optional<RowShape> shapeOf(String component) {
+    return Optional.ofNullable(rowLabels.get(component))
+        .map(
+            label ->
+                shapes.computeIfAbsent(
+                    component, it -> RowShape.of(types, it, label, chosenVersion)));
+  }
+
+  /** Returns whether the release has removed a component, and with it any rows. */
+  public boolean hasRemoved(String component) {
+    return removed.contains(component);
+  }
+
   /** Returns false if the application has given one of the releases another version. */
   public boolean isRelatedTo(TableForms other) {
-    return version == other.version || chosenVersion == other.chosenVersion;
+    return hasTables == other.hasTables
+        && (version == other.version || chosenVersion == other.chosenVersion);
   }
 
   /**

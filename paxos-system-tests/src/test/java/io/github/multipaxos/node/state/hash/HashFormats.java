@@ -9,16 +9,21 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.apply.ReplayCheck;
+import io.github.multipaxos.node.state.names.RowShape;
 import io.github.multipaxos.node.state.names.TableForms;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.system.formats.Format;
+import io.github.multipaxos.wrapper.ComponentSums;
 import io.github.multipaxos.wrapper.ResultTypes;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableKeys;
+import io.github.multipaxos.wrapper.TableValues;
 import java.io.InputStream;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +79,8 @@ public final class HashFormats {
             -44,
             -3,
             List.of(new ValueCensus.Sum("büro", -2, -55), new ValueCensus.Sum("b", 0, 0)));
+    ComponentCensus components =
+        new ComponentCensus(64, -44, -3, 70, List.of(new ComponentCensus.Sum(-2, -55, "")));
     return List.of(
         new Format("state-parts", ResultHash.SPARSE_VERSION)
             .computed(
@@ -100,6 +107,12 @@ public final class HashFormats {
                 () -> values.encode().get(0),
                 it -> assertThat(ValueCensus.decode(it)).contains(values))
             .computed("forms", HashFormats::forms),
+        new Format("component-census", Format.number(ComponentCensus.class, "FORMAT"))
+            .example(
+                "page",
+                () -> components.encode().get(0),
+                it -> assertThat(ComponentCensus.decode(it)).contains(components))
+            .computed("sums", HashFormats::componentSums),
         new Format("request-results", ResultHash.BY_REQUEST_VERSION)
             .computed("state", () -> hashByRequest(full)),
         new Format("agreed-hash", Format.number(ReplayCheck.class, "FORMAT"))
@@ -129,6 +142,44 @@ public final class HashFormats {
             "0 meaning-absent Row empty tags",
             "0 alias-of-optional Row number count");
     return Codec.longs().encode((long) TableForms.of(state).orElseThrow().of("rows").orElseThrow());
+  }
+
+  /** So must the id and the sum of a component, and the digest that they give. */
+  private static byte[] componentSums() {
+    Set<String> state =
+        Set.of(
+            "digest 77",
+            "0 tables",
+            "0 meaning-hashed",
+            "0 root Root",
+            "0 variant Root State State",
+            "0 record State",
+            "0 optional State Row cell",
+            "0 meaning-form State Cell cell",
+            "0 record Row",
+            "0 optional Row - old",
+            "0 optional Row java:Long n",
+            "0 meaning Row default:01 n",
+            "0 optional Row {java:String=[Kind]} m",
+            "0 meaning-absent Row empty m",
+            "0 map {java:String=[Kind]} java:String [Kind]",
+            "0 list [Kind] Kind",
+            "0 sealed Kind",
+            "0 variant Kind A A",
+            "0 record A",
+            "0 required A java:String t");
+    RowShape shape = TableForms.of(state).orElseThrow().shapeOf("cell").orElseThrow();
+    // {"m": {"k": [["A", {"t": "123456789"}]]}}
+    byte[] row = HexFormat.of().parseHex("a1616da1616b81826141a1617469313233343536373839");
+    ComponentSums sums = shape.noSums().orElseThrow().after(5, null, row);
+    ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES * (shape.parts().size() + 1));
+    Map<Integer, Integer> ids = new HashMap<>();
+    for (RowShape.Part part : shape.parts()) {
+      bytes.putInt(part.id()).putInt(sums.get(ids.size()));
+      ids.put(ids.size(), part.id());
+    }
+    DigestScope scope = new DigestScope(0, Set.of("cell"), Map.of("cell", ids));
+    return bytes.putLong(scope.adapt(9, List.of(new TableValues("cell", 7, sums)))).array();
   }
 
   private static byte[] hashByRequest(Line result) {
