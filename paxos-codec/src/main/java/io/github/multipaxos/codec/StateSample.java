@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import java.io.OutputStream;
 import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -48,6 +49,18 @@ public final class StateSample {
    */
   public long orderDigest() {
     return type.hash(captured, ValuePath.Order.PRESENT, isSharing);
+  }
+
+  /**
+   * Writes the bytes that {@link #digest} hashes.
+   *
+   * @throws IllegalArgumentException if the state cannot be stored
+   */
+  public void writeTo(OutputStream out) {
+    ValuePath path = type.statePath("hash").forDigest().sharing(isSharing);
+    CborWriter writer = new CborWriter(path.inOrder(ValuePath.Order.ALWAYS_CANONICAL), out);
+    type.stored().write(captured, writer);
+    writer.flush();
   }
 
   /**

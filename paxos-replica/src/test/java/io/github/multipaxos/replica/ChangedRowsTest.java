@@ -236,7 +236,7 @@ class ChangedRowsTest {
 
       cluster.propose(1, "ann");
 
-      assertStopsAndRollsBack(cluster, 3, "majority in the digest");
+      assertStopsAndRollsBack(cluster, 3, wrong);
     }
   }
 

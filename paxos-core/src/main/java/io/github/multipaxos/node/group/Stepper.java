@@ -12,11 +12,13 @@ import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.node.client.Admissions;
 import io.github.multipaxos.node.observe.StatusView;
+import io.github.multipaxos.node.state.ValueComparison;
 import io.github.multipaxos.protocol.EffectDispatcher;
 import io.github.multipaxos.protocol.EffectHandler;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.SafetyViolation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -55,6 +57,7 @@ public final class Stepper {
   private final NameAgreement names;
   private final Admissions admissions;
   private final RestoreRule restores;
+  private final ValueComparison values;
   private final boolean hasData;
 
   /** The tick of the latest step, whether it was taken or skipped. */
@@ -88,6 +91,7 @@ public final class Stepper {
       NameAgreement names,
       Admissions admissions,
       RestoreRule restores,
+      ValueComparison values,
       LongSupplier appliedThrough) {
     this.self = host.identity().node();
     this.ticks = host.ticks();
@@ -105,6 +109,7 @@ public final class Stepper {
     this.names = names;
     this.admissions = admissions;
     this.restores = restores;
+    this.values = values;
     this.isFounding = core.isFounding();
     this.hasData = !core.isNew();
     this.isRestarting = host.identity().boot() > 1 && !core.promised().equals(Ballot.NONE);
@@ -163,8 +168,19 @@ public final class Stepper {
     scheduler.applyReady(); // the last step may have left decrees for this one
   }
 
+  private Effects stepCore(List<Event> events) {
+    try {
+      return core.step(events);
+    } catch (SafetyViolation e) {
+      throw values
+          .hintOnDifferenceFrom(core.agreed())
+          .map(it -> new SafetyViolation(e.getMessage() + ". " + it))
+          .orElse(e);
+    }
+  }
+
   private void run(List<Event> events) {
-    Effects effects = core.step(events);
+    Effects effects = stepCore(events);
     dispatcher.dispatch(effects, tick);
     observer.onStep(core, events, effects);
     transfers.afterStep(effects, tick);

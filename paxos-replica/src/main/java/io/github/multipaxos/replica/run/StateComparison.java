@@ -7,8 +7,13 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.StateSample;
 import io.github.multipaxos.task.Daemons;
+import io.github.multipaxos.wrapper.ComponentSums;
 import io.github.multipaxos.wrapper.Sampler;
+import io.github.multipaxos.wrapper.TableValues;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -45,6 +50,8 @@ public final class StateComparison<S> implements Sampler {
   private final Supplier<S> state;
   private final LongSupplier ownDigest;
   private final StateWarnings warnings;
+  private StateSums sums = new StateSums(null);
+  private List<TableValues> ofSmall = List.of();
   private Moment last = UNKNOWN;
   private long period = -1;
   private int periodShift;
@@ -230,10 +237,14 @@ public final class StateComparison<S> implements Sampler {
     } catch (RuntimeException e) {
       return () -> failed(e, none);
     }
+    StateSums.Sample summed = isSmall ? null : sums.begin();
     return () -> {
       Digest digest = none;
       try {
         digest = new Digest(slot, sample.digest(), sample.orderDigest());
+        if (summed != null) {
+          summed.finish(digest, sums.of(() -> sample, digest.content()));
+        }
         warnings.onReadBack(sample.readBack());
         return digest;
       } catch (RuntimeException e) {
@@ -251,11 +262,32 @@ public final class StateComparison<S> implements Sampler {
   public Digest digest() {
     long own = ownDigest.getAsLong();
     isSampled = own == LARGE;
+    ofSmall =
+        isSmall && !isSampled && own != NO_DIGEST
+            ? sums.of(() -> type.sample(state.get()), own)
+            : List.of();
     if (isSampled) {
       return finished;
     }
     long order = isSmall ? orNone(() -> type.sample(state.get()).orderDigest()) : NO_DIGEST;
     return new Digest(PRESENT, own, order);
+  }
+
+  /** An application's own digest may leave out what rightly differs, so its state has no sums. */
+  @Override
+  public void keepSums(Function<String, Optional<ComponentSums>> ofTable) {
+    sums = new StateSums(isPortable() ? ofTable.apply(TableValues.WHOLE_STATE).orElse(null) : null);
+  }
+
+  @Override
+  public List<TableValues> values() {
+    return sums.of(() -> type.sample(state.get()), NO_DIGEST);
+  }
+
+  @Override
+  public Values digested(long slot, long commands) {
+    Values sampled = sums.inSample(finished, slot, commands);
+    return isSampled ? sampled : new Values(slot, commands, ofSmall);
   }
 
   @Override

@@ -137,7 +137,7 @@ public final class StateHashes {
     if (hasDigest) {
       long basis =
           isSampled
-              ? basisOfSample(digestVersion)
+              ? basisOfSample(digestVersion + versionShift)
               : RollingHash.mix(digestVersion + aliases + versionShift);
       hash = HashPart.DIGEST.addTo(hash, basis, RollingHash.mix(salt ^ digest));
     }
