@@ -85,9 +85,6 @@ public interface Sampler {
     return false;
   }
 
-  /** Returns whether equal states are known to have the same digest in every process. */
-  boolean isPortable();
-
   /**
    * Returns the part of the state that a restore would change unnoticed, for the snapshot that is
    * being taken; an empty text if there is none.

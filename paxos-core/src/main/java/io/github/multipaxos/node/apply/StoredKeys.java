@@ -122,11 +122,6 @@ final class StoredKeys {
     return names.distinct().limit(MAX_NAMED).reduce((one, other) -> one + " and " + other);
   }
 
-  /** Returns whether a release with other names is known to have stored the agreed hash. */
-  boolean isOfAnotherRelease(int release) {
-    return agreedValues.stream().anyMatch(it -> it.release() != release);
-  }
-
   /** Voids the facts from before a deleted agreed hash, which would count beside the next one. */
   private static void forget(LocalFacts facts) {
     forget(facts, List.of(AGREED, STOPPED), KeyCensus.NONE.encode().get(0));

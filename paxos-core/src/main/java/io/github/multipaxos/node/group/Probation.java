@@ -43,6 +43,7 @@ final class Probation {
   private final HostResources host;
   private final ProtocolCore core;
   private final StatusView statusView;
+  private final NameAgreement names;
   private final Applier<?, ?> applier;
   private final HeldAnswers answers;
   private final Dispute dispute;
@@ -68,6 +69,7 @@ final class Probation {
     this.host = host;
     this.core = consensus.core();
     this.statusView = consensus.statusView();
+    this.names = consensus.names();
     this.applier = storage.applier();
     this.answers = applier.heldAnswers();
     this.dispute = storage.state().guards().dispute();
@@ -102,11 +104,14 @@ final class Probation {
       return;
     }
 
-    comparedSlot = Math.max(comparedSlot, core.comparedSlot() > 0 ? core.comparedSlot() : -1);
-    if (caughtUpSlot == Long.MAX_VALUE && statusView.hasCaughtUp()) {
-      caughtUpSlot = applier.appliedThrough();
+    // Releases hash their states alike only once the log has the names of both (rule RL4).
+    if (caughtUpSlot == Long.MAX_VALUE && statusView.hasCaughtUp() && names.isSettled()) {
+      caughtUpSlot = Math.max(1, applier.appliedThrough());
     }
-    boolean isCompared = comparedSlot >= caughtUpSlot;
+    if (core.comparedSlot() >= caughtUpSlot) {
+      comparedSlot = Math.max(comparedSlot, core.comparedSlot());
+    }
+    boolean isCompared = comparedSlot != HeldAnswers.NONE;
     if (isCompared && lastTick == Long.MAX_VALUE) {
       lastTick = tick + host.ticks().of(LONGEST);
     }

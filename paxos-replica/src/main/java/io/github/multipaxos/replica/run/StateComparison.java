@@ -276,7 +276,7 @@ public final class StateComparison<S> implements Sampler {
   /** An application's own digest may leave out what rightly differs, so its state has no sums. */
   @Override
   public void keepSums(Function<String, Optional<ComponentSums>> ofTable) {
-    sums = new StateSums(isPortable() ? ofTable.apply(TableValues.WHOLE_STATE).orElse(null) : null);
+    sums = new StateSums(isOfTheLibrary() ? ofTable.apply(TableValues.WHOLE_STATE).orElse(null) : null);
   }
 
   @Override
@@ -290,8 +290,7 @@ public final class StateComparison<S> implements Sampler {
     return isSampled ? sampled : new Values(slot, commands, ofSmall);
   }
 
-  @Override
-  public boolean isPortable() {
+  private boolean isOfTheLibrary() {
     return ownDigest.getAsLong() == digestIfSmall(type, state.get());
   }
 }

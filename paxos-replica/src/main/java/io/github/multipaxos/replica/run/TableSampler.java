@@ -62,11 +62,6 @@ final class TableSampler implements Sampler {
     return transactions.store().isOutbox(table);
   }
 
-  @Override
-  public boolean isPortable() {
-    return true;
-  }
-
   /** A restart brings back exactly the rows, so there is never a hazard. */
   @Override
   public String hazard() {

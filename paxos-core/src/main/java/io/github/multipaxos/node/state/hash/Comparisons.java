@@ -92,11 +92,6 @@ public final class Comparisons {
     awaited = agreed;
   }
 
-  /** Returns whether the digest is known to be the same in every process. */
-  public boolean isDigestPortable() {
-    return sampler != null && sampler.isPortable();
-  }
-
   /** Returns whether the state is hashed after the slot that has just ended. */
   public boolean isDue(long slot, Versions used, boolean isWanted) {
     return slot % StateHash.EVERY_SLOTS == 0

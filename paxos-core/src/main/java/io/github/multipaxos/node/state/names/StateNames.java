@@ -59,11 +59,6 @@ public final class StateNames {
     return names;
   }
 
-  /** Returns whether a release of the library that states meanings has written these names. */
-  public static boolean hasMeanings(Set<String> names) {
-    return names.contains("0 " + TypeGraph.MEANINGS);
-  }
-
   /** Returns whether a state is that of a {@code TableMachine}. */
   static boolean hasTables(Set<String> names) {
     return names.contains("0 " + TypeGraph.TABLES);
