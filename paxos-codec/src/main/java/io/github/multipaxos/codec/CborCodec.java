@@ -1,8 +1,8 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.table.format.SilentChanges;
 import io.github.multipaxos.wrapper.BoundedCodec;
+import io.github.multipaxos.wrapper.LossyCodec;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -90,12 +90,17 @@ import org.jspecify.annotations.Nullable;
  * the log. Bytes that do not fit the classes are never interpreted in part, because nodes would
  * then differ. They cause an exception that names the class, the component and what to do.
  *
- * <p><b>Determinism.</b> Equal values have equal bytes, also if they contain sets or maps. Sets and
- * maps that are decoded are iterated in the same order on every node. {@code Set.copyOf} and {@code
- * Map.copyOf} destroy that order: do not use them in the constructor of a record if {@code apply}
- * iterates over the copy. The declared type decides about the order: a {@code LinkedHashMap} or
- * {@code LinkedHashSet} keeps its present order and is decoded as ordered by insertion, so its
- * bytes depend on that order. A {@code URI} keeps its spelling.
+ * <p><b>Order.</b> A plain {@code Set} or {@code Map} keeps the order that its class defines, such
+ * as that of a {@code LinkedHashMap} or a {@code TreeMap}, in results, events and rows, and in the
+ * commands and queries of a {@code Replica}. A hash collection gets the order of its encoded keys,
+ * and so does every plain set and map that you pass to {@link #encode} of {@link #of(Class)}.
+ *
+ * <p><b>Determinism.</b> There, equal values have equal bytes, also if they contain sets or maps.
+ * Sets and maps that are decoded are iterated in the same order on every node. {@code Set.copyOf}
+ * and {@code Map.copyOf} destroy that order: do not use them in the constructor of a record if
+ * {@code apply} iterates over the copy. The declared type decides about the order: a {@code
+ * LinkedHashMap} or {@code LinkedHashSet} keeps its present order and is decoded as ordered by
+ * insertion, so its bytes depend on that order. A {@code URI} keeps its spelling.
  *
  * <p>A {@code ZonedDateTime} is decoded with its stored time, offset and zone, whatever the time
  * zone database of the node says. Calculations with it, such as {@code plusDays}, use that
@@ -116,8 +121,9 @@ import org.jspecify.annotations.Nullable;
  * gets the error {@code CODEC_FAILED}.
  *
  * <p><b>Secrets.</b> A replica logs the {@code toString()} of a command that causes a fatal error,
- * so override it to leave a secret out. Do not mask a secret in an accessor, because the library
- * stores what the accessor returns.
+ * so override it to leave a secret out. A command, a row or a snapshot is refused if an accessor
+ * masks its field, which would be lost. A defensive copy is no mask. In a named module, only the
+ * records of a package that is open to the codec are checked.
  *
  * @param <T> the command type
  */
@@ -131,15 +137,16 @@ public final class CborCodec<T> implements Codec<T> {
   private final Class<?> type;
   private final StoredType stored;
   private final boolean hasNulls;
-  private final SilentChanges changes = new SilentChanges();
+  private final ValuePath.Order order;
 
   /** Only a guess of the next size, so threads need not see each other's. */
   private int expectedBytes = 64;
 
-  private CborCodec(Class<?> type, StoredType stored, boolean hasNulls) {
+  private CborCodec(Class<?> type, StoredType stored, boolean hasNulls, ValuePath.Order order) {
     this.type = type;
     this.stored = stored;
     this.hasNulls = hasNulls;
+    this.order = order;
   }
 
   /**
@@ -169,26 +176,33 @@ public final class CborCodec<T> implements Codec<T> {
    * @throws IllegalArgumentException if one of the classes is not supported
    */
   public static <T> Codec<T> ofType(Type type, Converter<?>... converters) {
+    return inOrder(ValuePath.Order.CANONICAL, type, converters);
+  }
+
+  static <T> Codec<T> inOrder(ValuePath.Order order, Type type, Converter<?>[] converters) {
     return new CborCodec<>(
-        Declared.erased(type), TypeResolver.command(type, converters), /* hasNulls= */ false);
+        Declared.erased(type),
+        TypeResolver.command(type, converters),
+        /* hasNulls= */ false,
+        order);
   }
 
   /**
    * Encodes a command.
    *
    * @throws IllegalArgumentException if the command contains an undeclared null, half of a
-   *     surrogate pair, a sorted collection with a comparator, or too many levels
+   *     surrogate pair, a sorted collection with a comparator, an accessor that masks its field, or
+   *     too many levels
    */
   @Override
   public byte[] encode(T command) {
-    ValuePath path = new ValuePath("encode", type);
-    // An answer may well mask a value on purpose.
-    byte[] bytes = write(command, hasNulls ? path : path.checkingCommand(changes));
-    changes.logNew();
-    return bytes;
+    return write(command, new ValuePath("encode", type));
   }
 
   private byte[] write(T command, ValuePath path) {
+    if (!LossyCodec.isOn()) {
+      path.inOrder(order).checkingAccessors(!hasNulls); // An answer may mask a value on purpose.
+    }
     CborWriter out =
         new CborWriter(path.withNulls(hasNulls), Math.min(expectedBytes, path.budget()));
     if (hasNulls && command == null) {
@@ -196,6 +210,7 @@ public final class CborCodec<T> implements Codec<T> {
     } else {
       stored.encode(command, out);
     }
+    path.requireUnmasked();
     byte[] bytes = out.finish();
     int size = Math.min(bytes.length, MAX_EXPECTED_BYTES);
     if (size > expectedBytes
@@ -233,7 +248,8 @@ public final class CborCodec<T> implements Codec<T> {
    */
   @Override
   public Codec<T> withNulls() {
-    return new OfAnswers<>(new CborCodec<>(type, stored, /* hasNulls= */ true));
+    return new OfAnswers<>(
+        new CborCodec<>(type, stored, /* hasNulls= */ true, ValuePath.Order.KEPT));
   }
 
   /** Returns the stored names and the types of all records, components and constants. */

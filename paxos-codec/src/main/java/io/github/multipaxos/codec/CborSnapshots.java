@@ -93,7 +93,8 @@ public final class CborSnapshots<T> {
    * written. Immutable values are shared, so keep large contents in a {@code String} or in {@link
    * io.github.multipaxos.model.Bytes} instead of a {@code byte[]}.
    *
-   * @throws IllegalArgumentException if the state contains a sorted collection with a comparator
+   * @throws IllegalArgumentException if the state contains a sorted collection with a comparator,
+   *     or an accessor that masks its field
    */
   public Snapshot capture(T state) {
     return capture(state, ValuePath.Order.CANONICAL, /* isReadBack= */ false);
@@ -109,18 +110,20 @@ public final class CborSnapshots<T> {
     // A node that asks about uses needs the answer now, and for every element.
     boolean isSharing = context == null || context.uses() == null;
     ValuePath path = path("write a snapshot of").inOrder(order).sharing(isSharing);
-    Object captured = stored.capture(state, path);
+    Object captured = stored.capture(state, path.checkingAccessors(true));
+    path.requireUnmasked();
     return out -> {
-      ValuePath writing = statePath("write a snapshot of");
+      ValuePath writing = statePath("write a snapshot of").checkingAccessors(true);
       CborWriter writer = new CborWriter(writing.inOrder(order).sharing(isSharing), out);
       try {
         stored.write(captured, writer);
+        writing.requireUnmasked();
         writer.flush();
       } catch (UncheckedIOException e) {
         throw e.getCause();
       }
       if (isReadBack) { // what it returns is only warned of
-        var unused = new StateSample(this, captured, isSharing).readBack();
+        var unused = new StateSample(this, captured, path).readBack();
       }
     };
   }
@@ -154,15 +157,13 @@ public final class CborSnapshots<T> {
    * @throws IllegalArgumentException if the value cannot be stored
    */
   public long digest(T value) {
-    return hash(captureToHash(value), ValuePath.Order.CANONICAL, /* isSharing= */ true);
+    Object captured = stored.capture(value, statePath("hash").sharing(true));
+    return hash(captured, ValuePath.Order.CANONICAL, /* isSharing= */ true);
   }
 
   StateSample sample(Object value) {
-    return new StateSample(this, captureToHash(value), /* isSharing= */ true);
-  }
-
-  private Object captureToHash(Object value) {
-    return stored.capture(value, statePath("hash").sharing(true));
+    ValuePath path = statePath("hash").sharing(true).checkingAccessors(true);
+    return new StateSample(this, stored.capture(value, path), path);
   }
 
   long hash(Object captured, ValuePath.Order order, boolean isSharing) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the part of CBOR (RFC 8949) that the codec uses: integers, 64-bit floats, booleans, null,
  * texts, byte strings, arrays and maps. Lengths are always definite, and integers take the shortest
- * form, so each value has exactly one encoding.
+ * form, so each value has exactly one encoding, apart from {@link OrderMarks}.
  */
 final class CborWriter {
 
@@ -210,6 +210,18 @@ final class CborWriter {
   void startMap(int count) {
     path.enter();
     writeHead(MajorType.MAP, count);
+  }
+
+  /** Starts an array or a map likewise, which may get one of the {@link OrderMarks}. */
+  void start(int majorType, int count, boolean isMarked) {
+    path.enter();
+    if (isMarked) {
+      reserve(1 + Long.BYTES);
+      bytes[size++] = (byte) (majorType << MajorType.SHIFT | MajorType.EIGHT_BYTES);
+      writeBigEndian(count, Long.BYTES);
+    } else {
+      writeHead(majorType, count);
+    }
   }
 
   /**

@@ -1,16 +1,19 @@
 package io.github.multipaxos.codec;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,33 +84,72 @@ enum KeyOrder {
   }
 
   boolean isSortedAtCapture(Object collection, ValuePath path) {
+    if (this == ENCODED && path.keepsOrder()) {
+      return keys(collection).size() > 1 && !hasOwnOrder(collection);
+    }
     return this == ENCODED && path.order() == ValuePath.Order.DEFINED && !isDefined(collection);
   }
 
+  /** Also knows the classes that keep the order of insertion without declaring it. */
+  private static boolean hasOwnOrder(Object collection) {
+    return isDefined(collection)
+        || collection instanceof CopyOnWriteArraySet
+        || collection.getClass().getName().startsWith("kotlin.collections.builders.");
+  }
+
   /**
-   * Notes if a row loses the order of a map or set that has one.
-   *
-   * @param entries its captured content, as for {@link #sort}
+   * Returns whether a wrapper or a view must be sorted by its constants, because it may show an
+   * {@code EnumSet} or {@code EnumMap}. Those do not declare their order.
    */
-  void checkKept(
-      Object collection, Element key, @Nullable Object[] entries, int width, ValuePath path) {
-    if (this == NATURAL_IN_ROW
-        || !path.isCheckingRow()
-        || entries.length <= width
-        || !isDefined(collection)) {
-      return;
+  boolean hidesEnumOrder(Object collection, Element key, ValuePath path) {
+    if (!(key.type() instanceof EnumType) || !path.keepsOrder()) {
+      return false;
     }
-    CborWriter out = new CborWriter(path);
+    Views.Form form = Views.formOf(collection);
+    return form != Views.Form.VALUE
+        && form != Views.Form.OTHER
+        && isSortedAtCapture(collection, path)
+        && !Arrays.asList(keys(collection).toArray()).contains(null);
+  }
+
+  /**
+   * Starts a set or map, and brings its captured content into the order in which it is stored.
+   *
+   * @param entries as for {@link #sort}
+   * @return the encoded keys, or null if none had to be encoded yet
+   */
+  byte @Nullable [][] start(Element key, @Nullable Object[] entries, int width, CborWriter out) {
+    ValuePath path = out.path();
+    int count = entries.length / width;
+    byte[][] keys = null;
+    boolean isSorted = true;
+    path.enter();
+    if (isSortedAtWrite(count, path)) {
+      keys = sort(key, entries, width, path);
+    } else if (this == ENCODED && count > 1 && path.keepsOrder()) {
+      keys = encode(key, entries, width, path);
+      isSorted = areSorted(keys, width, path);
+    }
+    path.leave();
+    boolean isMarked = !isSorted && path.order() == ValuePath.Order.MARKED;
+    out.start(width == 1 ? MajorType.ARRAY : MajorType.MAP, count, isMarked);
+    return keys;
+  }
+
+  /** Returns whether keys have the order that {@link OrderMarks#sorted} would give them. */
+  private static boolean areSorted(byte[][] keys, int width, ValuePath path) {
+    Set<ByteBuffer> seen = new HashSet<>();
+    boolean isSorted = true;
     byte[] last = {};
-    for (int i = 0; i < entries.length; i += width) {
-      key.write(entries[i], out);
-      byte[] next = out.take();
-      if (Arrays.compareUnsigned(last, next) > 0) {
-        path.onReordered();
-        return;
+    for (byte[] each : keys) {
+      byte[] next = OrderMarks.sorted(each);
+      if (!seen.add(ByteBuffer.wrap(next))) {
+        throw sameContent(width, path);
       }
+      isSorted &= Arrays.compareUnsigned(last, next) < 0;
       last = next;
     }
+    return isSorted;
   }
 
   boolean isSortedAtWrite(int size, ValuePath path) {
@@ -202,28 +244,42 @@ enum KeyOrder {
    * @param width 1 for the elements of a set, 2 for keys that are followed by their values
    */
   static byte[][] sort(Element key, @Nullable Object[] entries, int width, ValuePath path) {
-    Encoded[] sorted = new Encoded[entries.length / width];
-    CborWriter out = new CborWriter(path);
-    long total = 0;
+    byte[][] keys = encode(key, entries, width, path);
+    Encoded[] sorted = new Encoded[keys.length];
     for (int i = 0; i < sorted.length; i++) {
-      key.write(entries[i * width], out);
-      total += out.size();
-      path.requireRoom(total);
-      sorted[i] = new Encoded(out.take(), i * width);
+      sorted[i] = new Encoded(keys[i], i * width);
     }
     Arrays.sort(sorted, (one, other) -> Arrays.compareUnsigned(one.bytes, other.bytes));
+
     @Nullable Object[] unsorted = entries.clone();
-    byte[][] keys = new byte[sorted.length][];
     for (int i = 0; i < sorted.length; i++) {
       keys[i] = sorted[i].bytes;
       System.arraycopy(unsorted, sorted[i].index, entries, i * width, width);
       if (i > 0 && Arrays.equals(keys[i - 1], keys[i])) {
-        throw path.error(
-            (width == 1 ? "the set contains two elements" : "the map contains two keys")
-                + " with the same content; use a type whose equals compares the content");
+        throw sameContent(width, path);
       }
     }
     return keys;
+  }
+
+  private static byte[][] encode(
+      Element key, @Nullable Object[] entries, int width, ValuePath path) {
+    byte[][] keys = new byte[entries.length / width][];
+    CborWriter out = new CborWriter(path);
+    long total = 0;
+    for (int i = 0; i < keys.length; i++) {
+      key.write(entries[i * width], out);
+      total += out.size();
+      path.requireRoom(total);
+      keys[i] = out.take();
+    }
+    return keys;
+  }
+
+  private static IllegalArgumentException sameContent(int width, ValuePath path) {
+    return path.error(
+        (width == 1 ? "the set contains two elements" : "the map contains two keys")
+            + " with the same content; use a type whose equals compares the content");
   }
 
   private static final class Encoded {

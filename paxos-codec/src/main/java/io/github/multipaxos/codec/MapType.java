@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +31,14 @@ record MapType(
     order.requireRestorable(map, path);
     if (UnreadRows.suits(map, path)) {
       return UnreadRows.capture(((Map<?, ?>) map).entrySet());
+    } else if (order.hidesEnumOrder(map, key, path)) {
+      return capture(new TreeMap<Object, @Nullable Object>((Map<?, ?>) map), path);
     }
     @Nullable Object[] pairs = pairs((Map<?, ?>) map);
     for (int i = 0; i < pairs.length; i += 2) {
       pairs[i] = key.capture(pairs[i], path);
       pairs[i + 1] = value.capture(pairs[i + 1], path);
     }
-    order.checkKept(map, key, pairs, 2, path);
     if (order.isSortedAtCapture(map, path)) {
       KeyOrder.sort(key, pairs, 2, path);
     }
@@ -64,17 +66,15 @@ record MapType(
       rows.write(key, value, order, out);
       return;
     }
-    out.startMap(pairs.length / 2);
-    byte[][] sorted = null;
     if (order.isSortedAtWrite(pairs.length / 2, out.path())) {
       pairs = pairs.clone(); // a sample is also written in its own order
-      sorted = KeyOrder.sort(key, pairs, 2, out.path());
     }
+    byte[][] keys = order.start(key, pairs, 2, out);
     for (int i = 0; i < pairs.length; i += 2) {
-      if (sorted == null) {
+      if (keys == null) {
         key.write(pairs[i], out);
       } else {
-        out.writeEncoded(sorted[i / 2]);
+        out.writeEncoded(keys[i / 2]);
       }
       value.write(pairs[i + 1], out);
     }

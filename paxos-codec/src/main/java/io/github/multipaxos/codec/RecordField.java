@@ -94,12 +94,24 @@ record RecordField(
     return capture(valueIn(record, path), path);
   }
 
-  /** Writes the name and the live value, and returns false if it is the one that is not stored. */
-  boolean encodeIn(Object record, CborWriter out) {
-    return encode(valueIn(record, out.path()), out);
+  /** Does the same for a value that the accessor has returned. */
+  @Nullable Object capture(@Nullable Object value, ValuePath path) {
+    if (value == null) {
+      return captureNull(path);
+    }
+    // An empty collection is captured too, because it may have a comparator.
+    boolean isCollection =
+        optional == null && (whenMissing instanceof Collection || whenMissing instanceof Map);
+    if (!isCollection && value.equals(whenMissing)) {
+      return null;
+    }
+    String outer = path.moveTo(place);
+    Object captured = type().capture(optional == null ? value : optional.unwrap(value), path);
+    path.moveTo(outer);
+    return isCollection && ((Object[]) captured).length == 0 ? null : captured;
   }
 
-  /** Does the same for a value that the accessor has returned. */
+  /** Writes the name and the live value, and returns false if it is the one that is not stored. */
   boolean encode(@Nullable Object value, CborWriter out) {
     if (value == null || whenMissing != null) {
       Object captured = capture(value, out.path());
@@ -125,29 +137,13 @@ record RecordField(
     return true;
   }
 
-  private @Nullable Object capture(@Nullable Object value, ValuePath path) {
-    if (value == null) {
-      return captureNull(path);
-    }
-    // An empty collection is captured too, because it may have a comparator.
-    boolean isCollection =
-        optional == null && (whenMissing instanceof Collection || whenMissing instanceof Map);
-    if (!isCollection && value.equals(whenMissing)) {
-      return null;
-    }
-    String outer = path.moveTo(place);
-    Object captured = type().capture(optional == null ? value : optional.unwrap(value), path);
-    path.moveTo(outer);
-    return isCollection && ((Object[]) captured).length == 0 ? null : captured;
-  }
-
   @Nullable Object valueIn(Object record, @Nullable ValuePath path) {
     return call(getter, record, path);
   }
 
-  /** Returns true only if the accessor, which has returned a plain value, masks nothing. */
-  boolean isFieldIn(Object record, @Nullable Object shown) {
-    return field == null || Objects.equals(call(field, record, null), shown);
+  /** Returns the value of the field; null if that cannot be read. */
+  @Nullable Object fieldIn(Object record) {
+    return field == null ? null : call(field, record, null);
   }
 
   /**
@@ -177,24 +173,22 @@ record RecordField(
   }
 
   /**
-   * Returns whether the accessor stores another value than the field has. A defensive copy does not
-   * count, and neither does a default in place of null.
+   * Returns whether a value has another content than the field. A defensive copy does not count,
+   * and neither does a default in place of null.
    */
-  boolean isMaskedIn(Object record) {
+  boolean differsFromField(Object record, @Nullable Object shown) {
+    Object own = fieldIn(record);
+    if (own == null || Copies.isSame(own, shown)) {
+      return false;
+    }
     try {
-      Object own = field == null ? null : call(field, record, null);
-      if (own == null) {
-        return false;
-      }
-      Object shown = valueIn(record, null);
       // Only a leaf is asked, because equals() of a value that contains itself would not end.
-      return !Copies.isSame(own, shown)
-          && !(type().isLeaf() && Objects.deepEquals(own, shown))
+      return !(type().isLeaf() && Objects.deepEquals(own, shown))
           && !haveSameElements(own, shown)
           && !Arrays.equals(bytesOf(own), bytesOf(shown));
     } catch (RuntimeException e) {
       Overflows.passOn(e);
-      return false; // a warning must not decide the outcome of a command
+      return false; // only a value that could be stored can be lost
     }
   }
 

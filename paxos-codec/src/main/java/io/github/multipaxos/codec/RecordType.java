@@ -4,7 +4,7 @@ import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.node.state.names.RemovedTables;
 import io.github.multipaxos.node.state.names.TypeGraph;
-import io.github.multipaxos.table.format.SilentChanges;
+import io.github.multipaxos.wrapper.LossyCodec;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
@@ -27,9 +27,6 @@ final class RecordType implements StoredType {
   /** The position of a component that the record had in an earlier release. */
   private static final int REMOVED = -1;
 
-  /** The check of accessors costs about as much as encoding, so later commands are spared it. */
-  private static final int CHECKED_COMMANDS = 1000;
-
   private final Class<?> type;
   private final MethodHandle constructor;
   private final RecordField[] fields;
@@ -44,9 +41,6 @@ final class RecordType implements StoredType {
    * The removed tables whose rows may be dropped; null unless this is the state with the tables.
    */
   private @Nullable List<String> discarded;
-
-  /** Only a rough count, so threads need not see each other's. */
-  private int checkedCommands;
 
   /**
    * Creates the stored form of a record.
@@ -126,12 +120,11 @@ final class RecordType implements StoredType {
     path.use(use);
     for (int i = 0; i < fields.length; i++) {
       String outer = path.usePart(usesWith[i]);
-      values[i] = fields[i].captureIn(value, path);
+      values[i] = fields[i].capture(storedIn(value, fields[i], path), path);
       path.usePart(outer);
       path.use(values[i] == null ? usesWithout[i] : usesWith[i]);
     }
     path.leave();
-    check(value, path);
     return values;
   }
 
@@ -160,34 +153,35 @@ final class RecordType implements StoredType {
     int start = out.startSmallMap();
     int count = 0;
     for (RecordField field : fields) {
-      count += field.encodeIn(value, out) ? 1 : 0;
+      count += field.encode(storedIn(value, field, out.path()), out) ? 1 : 0;
     }
     out.endSmallMap(start, count);
-    check(value, out.path());
   }
 
-  private void check(Object value, ValuePath path) {
-    SilentChanges changes = path.changes();
-    if (changes != null && path.isCheckingRow()) {
-      checkAccessors(value, changes);
-    } else if (changes != null && checkedCommands < CHECKED_COMMANDS) {
-      checkedCommands++;
-      checkAccessors(value, changes);
+  /** Returns what an accessor returns, and tells the path if that loses the field. */
+  private @Nullable Object storedIn(Object record, RecordField field, ValuePath path) {
+    Object shown = field.valueIn(record, path);
+    if (path.checksAccessors() && isMasked(record, field, shown)) {
+      path.onMasked(field.place());
     }
+    return shown;
   }
 
-  /** Notes the first component of this type that is found to have a masking accessor. */
-  void checkAccessors(Object value, SilentChanges changes) {
-    for (RecordField field : fields) {
-      if (changes.isMasked(field.place())) {
-        return;
-      }
+  /** An accessor that only undoes what the constructor has done loses nothing. */
+  private boolean isMasked(Object record, RecordField field, @Nullable Object shown) {
+    if (!field.differsFromField(record, shown)) {
+      return false;
     }
-    for (RecordField field : fields) {
-      if (field.isMaskedIn(value)) {
-        changes.onMasked(field.place());
-        return;
+    try {
+      @Nullable Object[] values = new Object[fields.length];
+      for (RecordField each : fields) {
+        values[each.index()] = each.valueIn(record, null);
       }
+      Object restored = create(values, new ValuePath("examine", type).forState());
+      return field.differsFromField(record, field.fieldIn(restored));
+    } catch (IllegalArgumentException e) {
+      Overflows.passOn(e);
+      return true;
     }
   }
 
@@ -252,7 +246,15 @@ final class RecordType implements StoredType {
     if (isSame) {
       return value;
     }
-    Object adopted = create(values, new ValuePath("copy", type).forState());
+    @Nullable Object[] arguments = values.clone();
+    for (RecordField field : fields) {
+      if (field.type().isImmutable()
+          && isMasked(value, field, values[field.index()])
+          && !LossyCodec.isOn()) {
+        arguments[field.index()] = field.fieldIn(value);
+      }
+    }
+    Object adopted = create(arguments, new ValuePath("copy", type).forState());
     return hasExactly(adopted, values) ? adopted : value;
   }
 
@@ -286,23 +288,18 @@ final class RecordType implements StoredType {
     @Nullable Object[] values = new Object[fields.length];
     boolean isSmall = fields.length < MajorType.ONE_BYTE;
     boolean isWhole = true;
-    boolean showsFields = true;
     int start = isSmall ? out.startSmallMap() : 0;
     int count = 0;
     for (RecordField field : fields) {
-      Object part = field.valueIn(value, out.path());
+      Object part = storedIn(value, field, out.path());
       count += isSmall && field.encode(part, out) ? 1 : 0;
       isWhole &= part != null;
-      showsFields &= field.isFieldIn(value, part);
       values[field.index()] = part == null ? null : field.asDecoded(part);
     }
     if (!isSmall) {
       encode(value, out);
     } else {
       out.endSmallMap(start, count);
-      if (!showsFields) {
-        check(value, out.path());
-      }
     }
     Object copy = isWhole ? create(values, out.path()) : null;
     return copy != null && hasExactly(copy, values) ? copy : null;

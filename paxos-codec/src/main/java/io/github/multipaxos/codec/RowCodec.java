@@ -4,8 +4,8 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.PlainFormat;
 import io.github.multipaxos.table.format.RowFormat;
-import io.github.multipaxos.table.format.SilentChanges;
 import io.github.multipaxos.table.format.StoredRows;
+import io.github.multipaxos.wrapper.LossyCodec;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param owner the record of the state, for errors
  * @param place that record and the component, for errors
  * @param key the stored form of the keys; for a cell it is not used
- * @param changes learns where a row is not stored as it was given
  */
 record RowCodec(
     Kind kind,
@@ -29,8 +28,7 @@ record RowCodec(
     String place,
     Keys keys,
     StoredType key,
-    StoredType value,
-    SilentChanges changes)
+    StoredType value)
     implements RowFormat {
 
   /** In a snapshot, a row lies within the array of the state's name, its record and the table. */
@@ -62,7 +60,9 @@ record RowCodec(
     if (direct != null) {
       return direct;
     }
-    byte[] bytes = encode(key, live, path().checkingRow(changes));
+    ValuePath given = pathOfPut();
+    byte[] bytes = encode(key, live, given);
+    given.requireUnmasked();
     if (!isPlain(key)
         && !isFlatAndKept(key, live, path())
         && keys.compare(live, decode(key, bytes)) != 0) {
@@ -77,7 +77,7 @@ record RowCodec(
     if (direct != null) {
       return direct;
     }
-    ValuePath given = path().checkingRow(changes);
+    ValuePath given = pathOfPut();
     CborWriter out = new CborWriter(given, USUAL_BYTES);
     Object kept = null;
     if (value instanceof RecordType record && record.isFlat()) {
@@ -85,6 +85,7 @@ record RowCodec(
     } else {
       value.encode(live, out);
     }
+    given.requireUnmasked();
     byte[] bytes = out.finish();
     if (kept != null) {
       onCopy.accept(bytes, kept);
@@ -92,18 +93,17 @@ record RowCodec(
     } else if (isPlain(value)) {
       return bytes;
     }
-    ValuePath copy = given.reordered().isEmpty() ? path() : path().checkingRow(changes);
     Object decoded = decode(value, bytes);
-    if (!Arrays.equals(bytes, encode(value, decoded, copy))) {
+    if (!Arrays.equals(hashed(bytes), encode(value, decoded, path()))) {
       throw changedByRestore("value");
     }
     onCopy.accept(bytes, decoded);
-    for (String field : given.reordered()) {
-      if (!copy.reordered().contains(field)) { // Otherwise a constructor brings the order back.
-        changes.onReordered(field);
-      }
-    }
     return bytes;
+  }
+
+  @Override
+  public byte[] hashed(byte[] bytes) {
+    return value instanceof ScalarType || isImmutable() ? bytes : OrderMarks.sorted(bytes);
   }
 
   @Override
@@ -163,6 +163,12 @@ record RowCodec(
 
   private Object decode(StoredType type, byte[] bytes) {
     return type.read(new CborReader(bytes, path()));
+  }
+
+  private ValuePath pathOfPut() {
+    return LossyCodec.isOn()
+        ? path()
+        : path().inOrder(ValuePath.Order.MARKED).checkingAccessors(true);
   }
 
   private ValuePath path() {

@@ -3,6 +3,7 @@ package io.github.multipaxos.codec;
 import java.util.Collections;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +24,10 @@ record SetType(
     order.requireRestorable(value, path);
     if (UnreadRows.suits(value, path)) {
       return UnreadRows.capture((Set<?>) value);
+    } else if (order.hidesEnumOrder(value, element, path)) {
+      return capture(new TreeSet<Object>((Set<?>) value), path);
     }
     @Nullable Object[] elements = ListType.captureAll(element, (Set<?>) value, path);
-    order.checkKept(value, element, elements, 1, path);
     if (order.isSortedAtCapture(value, path)) {
       KeyOrder.sort(element, elements, 1, path);
     }
@@ -38,13 +40,16 @@ record SetType(
     if (elements.length == 1 && elements[0] instanceof UnreadRows rows) {
       rows.write(element, null, order, out);
       return;
-    } else if (!order.isSortedAtWrite(elements.length, out.path())) {
-      ListType.writeAll(element, elements, out);
-      return;
+    } else if (order.isSortedAtWrite(elements.length, out.path())) {
+      elements = elements.clone(); // a sample is also written in its own order
     }
-    out.startArray(elements.length);
-    for (byte[] each : KeyOrder.sort(element, elements.clone(), 1, out.path())) {
-      out.writeEncoded(each);
+    byte[][] encoded = order.start(element, elements, 1, out);
+    for (int i = 0; i < elements.length; i++) {
+      if (encoded == null) {
+        element.write(elements[i], out);
+      } else {
+        out.writeEncoded(encoded[i]);
+      }
     }
     out.end();
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import static io.github.multipaxos.codec.TypeResolver.rejected;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.PlainType;
@@ -14,6 +15,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -33,8 +35,18 @@ final class StateExaminer extends CodecAccess {
   }
 
   @Override
-  public <S> List<String> silentChangesIn(CborState<S> type, S state) {
-    return StateWalk.silentChanges(type.stored(), type.name(), state);
+  public <C> Codec<C> requestsOf(Type type, Converter<?>... converters) {
+    return CborCodec.inOrder(ValuePath.Order.MARKED, type, converters);
+  }
+
+  @Override
+  public byte[] withoutOrder(byte[] request) {
+    return OrderMarks.sorted(request);
+  }
+
+  @Override
+  public <S> Optional<String> sharedArrayIn(CborState<S> type, S state) {
+    return StateWalk.sharedArray(type.stored(), state).map(path -> type.name() + path);
   }
 
   @Override
@@ -68,7 +80,6 @@ final class StateExaminer extends CodecAccess {
         CborState.ofTables(raw, stored, converters),
         fields.stream().map(StateExaminer::partFor).toList(),
         components -> (S) create(constructor, fields, components),
-        rules.changes(),
         (key, place) ->
             indexed.computeIfAbsent(
                 key,

@@ -20,17 +20,19 @@ public final class StateSample {
 
   private final CborSnapshots<?> type;
   private final Object captured;
+  private final ValuePath capture;
   private final boolean isSharing;
 
   /**
    * Creates a sample.
    *
-   * @param isSharing whether the capture has kept immutable values as they are
+   * @param capture the path with which the state was captured
    */
-  StateSample(CborSnapshots<?> type, Object captured, boolean isSharing) {
+  StateSample(CborSnapshots<?> type, Object captured, ValuePath capture) {
     this.type = type;
     this.captured = captured;
-    this.isSharing = isSharing;
+    this.capture = capture;
+    this.isSharing = capture.isSharing();
   }
 
   /**
@@ -67,12 +69,13 @@ public final class StateSample {
    * Decodes the encoded state as a restore would, and compares the result with the state. It needs
    * heap for another copy of the collections, but not of immutable values.
    *
-   * @return what to warn of: a component that has another order afterwards, or a heap that is too
-   *     small for this check
+   * @return what to warn of: a hash collection that has another order afterwards, or a heap that is
+   *     too small for this check
    * @throws IllegalArgumentException if the state cannot be stored or restored, or if the restored
-   *     one has another content
+   *     one has another content or another defined order
    */
   public Optional<String> readBack() {
+    capture.requireUnmasked();
     try {
       requireHeap(BYTES_PER_PART * partsOf(captured));
       return reordered()
@@ -123,8 +126,9 @@ public final class StateSample {
 
   private Optional<String> reordered() {
     ValuePath path = type.statePath("save and read back").sharing(isSharing);
-    path.inOrder(ValuePath.Order.PRESENT);
+    path.inOrder(ValuePath.Order.PRESENT).checkingAccessors(true);
     Object restored = type.stored().readBack(captured, path);
+    path.requireUnmasked();
     String changed = path.firstChange();
     if (changed == null) {
       return Optional.empty();
@@ -137,6 +141,14 @@ public final class StateSample {
               + ", because a constructor or a converter alters the stored value; let it keep"
               + " every value that apply() can produce");
     }
-    return other.orderDigest() == orderDigest() ? Optional.empty() : Optional.of(changed);
+    if (other.orderDigest() == orderDigest()) {
+      return Optional.empty();
+    } else if (StateWalk.unordered(type.stored(), restored, Long.MAX_VALUE).isPresent()) {
+      return Optional.of(changed); // It may be a hash collection, which promises no order.
+    }
+    throw path.error(
+        "a restore would change the order of "
+            + changed
+            + ", because a constructor or a converter alters it; let them keep the order");
   }
 }

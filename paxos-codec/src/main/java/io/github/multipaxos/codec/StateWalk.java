@@ -3,13 +3,10 @@ package io.github.multipaxos.codec;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.codec.Views.Form;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.table.format.SilentChanges;
 import java.lang.reflect.Array;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -88,30 +85,15 @@ final class StateWalk implements StoredType.Parts {
         type, state, limit, (stored, part) -> Views.formOf(views.unwrapped(part)) == Form.VIEW);
   }
 
-  /** Describes the accessors that mask, up to an array or the like that is in two places. */
-  static List<String> silentChanges(StoredType type, String name, Object state) {
-    SilentChanges changes = new SilentChanges();
+  /** Finds an array or the like that is in two places. */
+  static Optional<String> sharedArray(StoredType type, Object state) {
     IdentityHashMap<Object, Boolean> seen = new IdentityHashMap<>();
     StateWalk walk =
         new StateWalk(
             Long.MAX_VALUE,
-            (stored, part) -> {
-              if (stored instanceof RecordType record) {
-                record.checkAccessors(part, changes);
-              }
-              return isLikeArray(stored, part) && seen.put(part, true) != null;
-            });
+            (stored, part) -> isLikeArray(stored, part) && seen.put(part, true) != null);
     walk.visit(null, type, state);
-    List<String> messages = new ArrayList<>(changes.messages());
-    if (walk.found != null) {
-      messages.add(
-          name
-              + walk.found
-              + " is the same object as another part of the state, but a restarted replica has two,"
-              + " so replicas differ if apply() changes it. Store it once, store copies, or use an"
-              + " immutable type such as Bytes");
-    }
-    return messages;
+    return Optional.ofNullable(walk.found);
   }
 
   /** Returns whether a value is no collection, but can be changed in place. */

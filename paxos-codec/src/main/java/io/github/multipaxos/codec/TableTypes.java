@@ -11,8 +11,8 @@ import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.RowFormat.Kind;
-import io.github.multipaxos.table.format.SilentChanges;
 import io.github.multipaxos.table.format.StoredRows;
+import io.github.multipaxos.wrapper.LossyCodec;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
@@ -65,7 +65,8 @@ final class TableTypes {
   static {
     // Their first use may come on a full stack, where a class could fail for good (rule BD2).
     try {
-      for (Class<?> late : List.of(Overflows.class, Wtf8.class, KeyOrder.class)) {
+      for (Class<?> late :
+          List.of(Overflows.class, Wtf8.class, KeyOrder.class, Views.class, LossyCodec.class)) {
         MethodHandles.lookup().ensureInitialized(late);
       }
     } catch (IllegalAccessException e) {
@@ -75,7 +76,6 @@ final class TableTypes {
 
   private final Class<?> state;
   private final Function<RowFormat, StoredRows> empty;
-  private final SilentChanges changes = new SilentChanges();
 
   /** Whether the state itself is being resolved, so that it can only be met again in a row. */
   private boolean isBegun;
@@ -83,10 +83,6 @@ final class TableTypes {
   TableTypes(Class<?> state, Function<RowFormat, StoredRows> empty) {
     this.state = state;
     this.empty = empty;
-  }
-
-  SilentChanges changes() {
-    return changes;
   }
 
   /** Notes that the state has been resolved. From now on, it is only looked up. */
@@ -176,8 +172,7 @@ final class TableTypes {
             place,
             keys,
             resolver.resolve(key, place),
-            resolver.resolve(value, place),
-            changes),
+            resolver.resolve(value, place)),
         empty,
         isSecret);
   }

@@ -3,10 +3,8 @@ package io.github.multipaxos.codec;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.node.state.SnapshotContext;
 import io.github.multipaxos.node.state.names.TypeGraph;
-import io.github.multipaxos.table.format.SilentChanges;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +28,11 @@ final class ValuePath {
     /** That in which it iterates. */
     PRESENT,
     /** The present one if its class defines it, and else the canonical one. */
-    DEFINED
+    DEFINED,
+    /** The same for a result or an event, whose collections may be of any class. */
+    KEPT,
+    /** The same for a row or a command, which gets {@link OrderMarks}. */
+    MARKED
   }
 
   /** Ends the encoding of a value that exceeds its budget. */
@@ -63,9 +65,8 @@ final class ValuePath {
   private String part = "";
   private @Nullable SnapshotContext context;
   private @Nullable Set<String> uses;
-  private @Nullable SilentChanges changes;
-  private boolean isRow;
-  private Set<String> reordered = Set.of();
+  private boolean checksAccessors;
+  private @Nullable String masked;
 
   /**
    * Creates the path of one value.
@@ -127,39 +128,36 @@ final class ValuePath {
     return isSharing;
   }
 
-  /** Has the accessors of a command checked, and returns this path. */
-  ValuePath checkingCommand(SilentChanges found) {
-    changes = found;
+  /** Says whether accessors are compared with their fields, and returns this path. */
+  ValuePath checkingAccessors(boolean isSo) {
+    checksAccessors = isSo;
     return this;
   }
 
-  /** Has the accessors and the orders of a row checked, and returns this path. */
-  ValuePath checkingRow(SilentChanges found) {
-    changes = found;
-    isRow = true;
-    return this;
+  boolean checksAccessors() {
+    return checksAccessors;
   }
 
-  /** Returns what collects the findings of these checks; null if there are no checks. */
-  @Nullable SilentChanges changes() {
-    return changes;
+  /** Notes a component that would be lost, because its accessor masks it. One is enough. */
+  void onMasked(String place) {
+    masked = place;
+    checksAccessors = false;
   }
 
-  boolean isCheckingRow() {
-    return isRow;
-  }
-
-  /** Notes that a set or map in the current field is stored in another order than it has. */
-  void onReordered() {
-    if (reordered.isEmpty()) {
-      reordered = new HashSet<>();
+  /** Throws if {@link #onMasked} was called. */
+  void requireUnmasked() {
+    if (masked != null) {
+      throw error(
+          "the accessor "
+              + masked
+              + "() returns another value than its field has, so that would be lost; let it return"
+              + " the field, and change the value in the constructor or in a method with another"
+              + " name");
     }
-    reordered.add(field);
   }
 
-  /** Returns the fields for which {@link #onReordered} was called. */
-  Set<String> reordered() {
-    return reordered;
+  boolean keepsOrder() {
+    return order == Order.KEPT || order == Order.MARKED;
   }
 
   Order order() {

@@ -32,7 +32,7 @@ import java.util.NavigableMap;
  * constructor that rejects other scales is much slower, and works only with one scale of up to 18
  * for all its decimals.
  *
- * <h2>Values that put rejects or changes</h2>
+ * <h2>Values that put rejects</h2>
  *
  * <p>A value can use the same types as a command, but cannot itself be an {@code Optional}. A
  * collection in a value must be declared as {@code List}, {@code Set}, {@code Map}, {@code
@@ -44,19 +44,17 @@ import java.util.NavigableMap;
  *   <li>more than 97 levels of nesting
  *   <li>a {@code SortedSet} or {@code SortedMap} with a comparator of your own
  *   <li>a record whose constructor would not accept its stored components unchanged
+ *   <li>an accessor that masks its field, also in a key; a defensive copy is allowed
  * </ul>
  *
- * <p>In two cases {@code put} succeeds, but {@code get} returns something else than you have put.
- * All replicas store the same value, so they keep running, and warn {@code UNSAFE_STATE} until they
- * restart.
+ * <h2>The order of a set or map</h2>
  *
- * <ul>
- *   <li>A set or map loses its order. A row keeps it in the order of the encoded keys, even if you
- *       pass a {@code LinkedHashSet}, a {@code TreeMap} or an {@code EnumSet}. If the order
- *       matters, use a {@code List}, a {@code SortedSet}, a {@code SortedMap} or a table. If it
- *       does not, pass a {@code HashSet} or a {@code HashMap}, which causes no warning.
- *   <li>An accessor masks its component. The library stores what the accessor returns.
- * </ul>
+ * <p>A set or map in a row keeps the order that its class defines, such as that of a {@code
+ * LinkedHashSet}, a {@code TreeMap} or an {@code EnumSet}. A hash collection, including {@code
+ * Set.of}, gets an order that is the same on all replicas.
+ *
+ * <p>A {@code LinkedHashSet} that you fill from a hash collection may have another order on each
+ * replica. Replicas do not compare that order, so a command must not depend on it.
  *
  * <h2>Tables on disk</h2>
  *

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StateSampleTest {
@@ -79,17 +81,35 @@ class StateSampleTest {
   }
 
   @Test
-  void anotherOrderAfterARestoreIsReportedAndFailsNoSnapshot() throws IOException {
+  void anotherDefinedOrderAfterARestoreFailsTheSnapshot() {
     SortedNames names = new SortedNames(Set.of("b"));
     Outer state = new Outer(Map.of(), Optional.of(names), null);
 
     names.all().add("a");
 
-    assertThat(OUTERS.sample(state).readBack())
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> bytesOf(OUTERS, state))
+        .withMessageContaining("a restore would change the order of SortedNames.all");
+  }
+
+  @Test
+  void anotherOrderOfAHashSetIsReportedAndFailsNoSnapshot() throws IOException {
+    record Hashed(Set<Integer> all) {
+      Hashed {
+        all = new HashSet<>(all);
+      }
+    }
+    CborState<Hashed> type = CborState.of(Hashed.class);
+    Hashed state = new Hashed(Set.of());
+
+    IntStream.range(0, 100).forEach(state.all()::add);
+    state.all().retainAll(Set.of(1, 16));
+
+    assertThat(type.sample(state).readBack())
         .get()
         .asString()
-        .startsWith("SortedNames.all has another order");
-    assertThat(bytesOf(OUTERS, state)).isNotEmpty();
+        .startsWith("Hashed.all has another order");
+    assertThat(bytesOf(type, state)).isNotEmpty();
   }
 
   @Test

@@ -1,15 +1,18 @@
 package io.github.multipaxos.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.replica.run.StateWarnings;
-import io.github.multipaxos.table.Cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StateWarningsTest {
   record Card(String number) {
@@ -21,9 +24,9 @@ class StateWarningsTest {
 
   record State(Map<String, long[]> byId, Map<String, long[]> byName, List<Card> cards) {}
 
-  private static List<String> logOf(long[] one, long[] other, Card... cards) {
+  private static List<String> logOf(long[] one, long[] other) {
     CborState<State> type = CborState.of(State.class);
-    State state = new State(Map.of("1", one), Map.of("ann", other), List.of(cards));
+    State state = new State(Map.of("1", one), Map.of("ann", other), List.of());
     List<String> log = new ArrayList<>();
     StateWarnings warnings = new StateWarnings(log::add);
     warnings.checkLive(type, state);
@@ -46,31 +49,45 @@ class StateWarningsTest {
     assertThat(logOf(empty, empty)).isEmpty();
   }
 
-  @Test
-  void warnsOfAnAccessorThatMasks() {
-    assertThat(logOf(new long[1], new long[1], new Card("12345678")))
-        .singleElement()
-        .asString()
-        .contains("Card.number()");
+  record Wallet(String pin, List<Card> cards) {
+    @Override
+    public String pin() {
+      return "*".repeat(pin.length());
+    }
   }
 
-  record Wallet(Cell<Card> card) {}
+  static class Wallets extends RecordMachine<Wallet, String, Integer> {
+    Wallets() {
+      super(new Wallet("", List.of()));
+    }
 
-  static class Wallets extends TableMachine<Wallet, String, Integer> {
     @Override
     public Integer apply(String number, Moment at) {
-      state().card().set(new Card(number));
+      if (number.length() == 4) {
+        setState(new Wallet(number, List.of()));
+      } else {
+        state().cards().add(new Card(number));
+      }
       return 0;
     }
   }
 
-  @Test
-  void theStatusShowsWhatARowHasLost() {
-    try (var cluster = new Replicas(1, id -> new Wallets())) {
-      cluster.propose("12345678");
+  @ParameterizedTest
+  @CsvSource({"12345678, Card.number()", "5678, Wallet.pin()"})
+  void noSnapshotLosesWhatAnAccessorMasks(String secret, String accessor) {
+    try (var cluster = new DrivenReplicas(1, Wallets::new)) {
+      cluster.propose(1, secret);
+      cluster.rest();
 
-      assertThat(cluster.warnings(1))
-          .anyMatch(it -> it.startsWith("UNSAFE_STATE the accessor Card.number()"));
+      assertThat(cluster.warnings(1, NodeWarning.SNAPSHOT_FAILED))
+          .singleElement()
+          .asString()
+          .contains(accessor)
+          .doesNotContain(secret);
+      assertThatThrownBy(() -> cluster.node(1).snapshot().join()).hasMessageContaining(accessor);
+      cluster.start(1, Wallets::new);
+      cluster.rest();
+      assertThat(cluster.replica(1).read(Object::toString).join()).contains(secret);
     }
   }
 }

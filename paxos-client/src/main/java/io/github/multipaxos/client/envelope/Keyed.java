@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A command with an idempotency key (rule SV6). It travels in place of the application's command,
  * so whoever passes a request to the application must take {@link #inner} first.
  *
- * @param logged the bytes from which the command was decoded; null if it was not
+ * @param logged the bytes from which the command was decoded, without the order of its plain sets
+ *     and maps; null if it was not decoded
  */
 public record Keyed(String key, long retentionMillis, Object command, @Nullable Bytes logged) {
 

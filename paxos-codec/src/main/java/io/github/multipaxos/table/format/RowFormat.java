@@ -50,6 +50,9 @@ public interface RowFormat {
    */
   byte[] encodeValue(Object value, BiConsumer<byte[], Object> onCopy);
 
+  /** Returns what counts of a value in a hash: its bytes without the order of its sets and maps. */
+  byte[] hashed(byte[] value);
+
   Object decodeKey(byte[] bytes);
 
   Object decodeValue(byte[] bytes);

@@ -1,5 +1,6 @@
 package io.github.multipaxos.table.schema;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.table.format.PlainType;
@@ -8,6 +9,7 @@ import io.github.multipaxos.table.format.StoredRows;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,16 @@ public abstract class CodecAccess {
    */
   public abstract PlainType plainTypeOf(Type type, Converter<?>... converters);
 
-  /** Describes the masking accessors and the first shared array in the state of a RecordMachine. */
-  public abstract <S> List<String> silentChangesIn(CborState<S> type, S state);
+  /**
+   * Returns a codec for commands and queries that keeps the order of their plain sets and maps.
+   *
+   * @throws IllegalArgumentException if the codec does not support the type
+   */
+  public abstract <C> Codec<C> requestsOf(Type type, Converter<?>... converters);
+
+  /** Returns an encoded request without that order, so that equal ones have equal bytes. */
+  public abstract byte[] withoutOrder(byte[] request);
+
+  /** Returns the path of an array or the like that an earlier part of a state has too. */
+  public abstract <S> Optional<String> sharedArrayIn(CborState<S> type, S state);
 }

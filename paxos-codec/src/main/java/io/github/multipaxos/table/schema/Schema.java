@@ -3,7 +3,6 @@ package io.github.multipaxos.table.schema;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.Keys;
-import io.github.multipaxos.table.format.SilentChanges;
 import io.github.multipaxos.table.format.StoredRows;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param type compares and copies a state whose components are read-only versions
  * @param parts the components, in the order of the record's constructor
  * @param create calls that constructor
- * @param changes where rows were not stored as they were given
  * @param keys returns the order of a class, or throws with the given place if it cannot be a key
  * @param hidden the components that the library keeps beside those of the application, for each
  *     hidden record
@@ -28,7 +26,6 @@ public record Schema<S>(
     CborState<S> type,
     List<Part> parts,
     Function<Object[], S> create,
-    SilentChanges changes,
     BiFunction<Class<?>, String, Keys> keys,
     List<List<Part>> hidden,
     CborState<Object[]> snapshots,

@@ -9,7 +9,9 @@ import io.github.multipaxos.node.base.StartProgress;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.state.names.MemberNames;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.spi.ShortageException;
+import io.github.multipaxos.wrapper.LossyCodec;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -157,10 +159,13 @@ final class SnapshotReader {
       Checkpoint from, InputStream in, long bytes, BooleanSupplier isCancelled)
       throws IOException, StateMachineFailure {
     activity.begin();
+    boolean isLossy =
+        LossyCodec.beginIf(!LevelRules.of(from.configuration().versions()).isLossless());
     try {
       snapshots.restore(
           from, new RestoreInput(in, from.slot(), bytes, activity, start, isCancelled), deleted);
     } finally {
+      LossyCodec.end(isLossy);
       activity.end();
     }
     kind.onRead();

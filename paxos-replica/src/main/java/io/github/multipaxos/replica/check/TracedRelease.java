@@ -27,6 +27,7 @@ import io.github.multipaxos.testkit.replay.SavedDetails.Outcome;
 import io.github.multipaxos.testkit.replay.SavedRelease;
 import io.github.multipaxos.testkit.replay.TestLog;
 import io.github.multipaxos.wrapper.BoundedCodec;
+import io.github.multipaxos.wrapper.LossyCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -165,11 +166,14 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
   /** Is empty if the value is too large, or if no client would get it either. */
   @SuppressWarnings("NullAway") // the codecs of results and events take a null
   private static Bytes encoded(Codec<Object> codec, @Nullable Object value) {
+    boolean isLossy = LossyCodec.beginIf(true); // The order may differ between two processes.
     try {
       byte[] bytes = BoundedCodec.tryEncode(codec, value, MAX_ANSWER_BYTES);
       return bytes == null ? Bytes.EMPTY : Bytes.wrap(bytes);
     } catch (RuntimeException e) {
       return Bytes.EMPTY;
+    } finally {
+      LossyCodec.end(isLossy);
     }
   }
 

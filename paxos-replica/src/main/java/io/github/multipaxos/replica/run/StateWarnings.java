@@ -2,7 +2,6 @@ package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.CborState;
-import io.github.multipaxos.table.format.SilentChanges;
 import io.github.multipaxos.table.schema.CodecAccess;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +68,16 @@ public final class StateWarnings {
                                     + " is a view of another collection, but a restarted replica has"
                                     + " a copy, so replicas differ if apply() changes one of the two."
                                     + " Store a copy"))
-            .or(() -> SilentChanges.joined(CodecAccess.get().silentChangesIn(type, state)))
+            .or(
+                () ->
+                    CodecAccess.get()
+                        .sharedArrayIn(type, state)
+                        .map(
+                            path ->
+                                path
+                                    + " is the same object as another part of the state, but a restarted replica has two,"
+                                    + " so replicas differ if apply() changes it. Store it once, store copies, or use an"
+                                    + " immutable type such as Bytes"))
             .orElse(""));
   }
 

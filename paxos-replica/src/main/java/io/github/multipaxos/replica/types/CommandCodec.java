@@ -8,6 +8,8 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.table.schema.CodecAccess;
+import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -58,6 +61,7 @@ public final class CommandCodec implements Codec<Object> {
   private final List<String> queries;
   private final Supplier<List<String>> outboxes;
   private final Supplier<List<MigrationName>> migrations;
+  private volatile BooleanSupplier isLossless = () -> true;
 
   private CommandCodec(
       Codec<Object> own,
@@ -87,6 +91,14 @@ public final class CommandCodec implements Codec<Object> {
         new CommandCodec((Codec<Object>) own, takesKeys, queries, outboxes, migrations);
   }
 
+  /**
+   * Tells the codec of a member its level. Below level 15, it logs a command with a key without the
+   * order of its sets and maps, because other members may hash that order (rule SV6).
+   */
+  public void attach(Calls node) {
+    isLossless = node::isLossless;
+  }
+
   private static byte[] name(String ascii) {
     return ((char) (SHORT_TEXT + ascii.length()) + ascii).getBytes(UTF_8);
   }
@@ -95,7 +107,8 @@ public final class CommandCodec implements Codec<Object> {
   public byte[] encode(Object command) {
     ByteBuffer out;
     if (command instanceof Keyed keyed) {
-      byte[] inner = own.encode(keyed.command());
+      byte[] ordered = own.encode(keyed.command());
+      byte[] inner = isLossless.getAsBoolean() ? ordered : CodecAccess.get().withoutOrder(ordered);
       out = begin(ONCE, 3, 3 * keyed.key().length() + inner.length);
       putText(out.put(KEY), keyed.key());
       putNumber(out.put(RETENTION), keyed.retentionMillis());
@@ -171,7 +184,10 @@ public final class CommandCodec implements Codec<Object> {
       long retentionMillis = readNumber(skip(in, RETENTION));
       byte[] logged = new byte[skip(in, COMMAND).remaining()];
       in.get(in.position(), logged);
-      command = new Keyed(key, retentionMillis, own.decode(in), Bytes.wrap(logged));
+      Object inner = own.decode(in); // It finds damaged bytes first.
+      command =
+          new Keyed(
+              key, retentionMillis, inner, Bytes.wrap(CodecAccess.get().withoutOrder(logged)));
     } else {
       return own.decode(bytes); // It names the unknown variant.
     }

@@ -292,7 +292,6 @@ class SchemaTest {
 
     Ordered read = sorted.state().row.get().orElseThrow();
     assertThat(sorted.digest()).isEqualTo(plain.digest());
-    assertThat(sorted.silentChanges()).isEmpty();
     assertThat(read.tags).containsExactly("aa", "b").isUnmodifiable();
     assertThat(read.bids.keySet()).containsExactly(-1, 1).isUnmodifiable();
     assertThat(read.none).isUnmodifiable();
