@@ -138,16 +138,19 @@ enum KeyOrder {
 
   /** Returns whether keys have the order that {@link OrderMarks#sorted} would give them. */
   private static boolean areSorted(byte[][] keys, int width, ValuePath path) {
-    Set<ByteBuffer> seen = new HashSet<>();
+    byte[][] plain = new byte[keys.length][];
     boolean isSorted = true;
-    byte[] last = {};
-    for (byte[] each : keys) {
-      byte[] next = OrderMarks.sorted(each);
-      if (!seen.add(ByteBuffer.wrap(next))) {
-        throw sameContent(width, path);
+    for (int i = 0; i < keys.length; i++) {
+      plain[i] = OrderMarks.sorted(keys[i]);
+      isSorted &= i == 0 || Arrays.compareUnsigned(plain[i - 1], plain[i]) < 0;
+    }
+    if (!isSorted) {
+      Set<ByteBuffer> seen = new HashSet<>();
+      for (byte[] each : plain) {
+        if (!seen.add(ByteBuffer.wrap(each))) {
+          throw sameContent(width, path);
+        }
       }
-      isSorted &= Arrays.compareUnsigned(last, next) < 0;
-      last = next;
     }
     return isSorted;
   }
