@@ -79,7 +79,6 @@ public final class NodeWarning {
    *
    * <ul>
    *   <li>A part of the state would be different after a restart.
-   *   <li>A table has stored something else than the program has put.
    *   <li>An index lacks rows for which its function throws or gives two results, or a unique one
    *       needs a command version that the state machine lacks.
    *   <li>Another thread has read the tables during a call.

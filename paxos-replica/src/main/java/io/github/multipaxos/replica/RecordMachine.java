@@ -101,7 +101,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>the same mutable collection, array, {@code BitSet} or {@code Date} in two places, which
  *       would become two objects
  *   <li>a view, such as the result of {@code subList} or {@code keySet}, which would become a copy
- *   <li>a record whose accessor masks its component, which would get the masked value
  * </ul>
  *
  * <p>These cause the warning {@code SNAPSHOT_FAILED}. Snapshots and backups then fail, so the log
@@ -110,7 +109,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>a priority queue, or a collection that is declared as sorted and has a comparator other
  *       than {@code Comparator.naturalOrder()}
- *   <li>a list in a record whose constructor would reject or alter that list
+ *   <li>a collection in a record whose constructor would reject, alter or reorder it
+ *   <li>a record whose accessor masks its field
  * </ul>
  *
  * <p>When a command has corrected the state, a warning ends with the next check or snapshot. {@code

@@ -5,6 +5,7 @@ import io.github.multipaxos.client.logic.Trials.Effect;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.LossyCodec;
 import io.github.multipaxos.wrapper.Rerun;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
@@ -178,6 +179,8 @@ public final class BoundedCalls {
       store.setFirstRun();
     }
     events.beforeCall();
+    // A second run and a trial are outside of the node's call of apply().
+    boolean isLossy = LossyCodec.beginIf(!node.isLossless());
     try {
       Object result = call.get();
       if (store.needsSecondRun()) {
@@ -188,6 +191,7 @@ public final class BoundedCalls {
     } catch (Throwable e) { // Kotlin throws checked ones too.
       return new Thrown(store.needsSecondRun() ? new StackOverflowError() : e);
     } finally {
+      LossyCodec.end(isLossy);
       if (isKept) {
         store.commit();
       } else {

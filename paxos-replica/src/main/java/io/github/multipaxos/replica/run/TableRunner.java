@@ -16,6 +16,7 @@ import io.github.multipaxos.replica.keys.IdempotencyKeys;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrations;
 import io.github.multipaxos.replica.migration.StepTrial;
+import io.github.multipaxos.replica.types.CommandCodec;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplyCodec;
 import io.github.multipaxos.replica.types.Results;
@@ -112,6 +113,9 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     timerTurns.proposals().setStart(capacity.wallMillis());
     queries.use(calls.queries());
     transactions.calls().attach(calls, interruptsRequests);
+    if (machine.service().requests() instanceof CommandCodec typed) {
+      typed.attach(calls);
+    }
   }
 
   @Override
@@ -271,10 +275,6 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   @Override
   public List<NodeWarning> warnings() {
     List<NodeWarning> all = new ArrayList<>(transactions.warnings().all());
-    transactions
-        .store()
-        .silentChanges()
-        .ifPresent(it -> all.add(NodeWarning.of(NodeWarning.UNSAFE_STATE, it)));
     Optional.ofNullable(capacity)
         .flatMap(it -> transactions.stalledTimers().warning(it.wallMillis()))
         .ifPresent(all::add);

@@ -10,6 +10,7 @@ import io.github.multipaxos.failure.UnstorableTypeException;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
+import io.github.multipaxos.table.schema.CodecAccess;
 import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
@@ -61,7 +62,8 @@ public record MachineTypes<S, C, R>(
         tables != null
             ? tables.type()
             : naming("state", name, () -> CborState.of(types.get(0), converters));
-    Codec<C> commands = naming("commands", name, () -> CborCodec.ofType(types.get(1), converters));
+    Codec<C> commands =
+        naming("commands", name, () -> CodecAccess.get().requestsOf(types.get(1), converters));
     if (typed != null && tables != null && machine instanceof TableMachine<S, C, R> own) {
       commands =
           CommandCodec.around(

@@ -131,7 +131,7 @@ final class Rows implements StoredRows, Place {
       encodedBytes += keyBytes.length + value.length;
       long ofKey = RowHash.add(seed, keyBytes);
       keySum += ofKey;
-      sums = sums == null ? null : sums.after(ofKey, null, value);
+      sums = sums == null ? null : sums.after(ofKey, null, format.hashed(value));
       long hash = hashOf(ofKey, value);
       rows.add(key, value, ROW_BYTES + keys().heapBytes(key) + value.length, hash);
       if (times != null) {
@@ -300,7 +300,7 @@ final class Rows implements StoredRows, Place {
     ComponentSums sums = none;
     if (size() > 0) {
       for (Tree.Cursor row = tree().scan(KeyRange.ALL, false); row.advance(); ) {
-        sums = sums.after(RowHash.add(seed, format.encodeKey(row.key())), null, row.value());
+        sums = sums.after(RowHash.add(seed, format.encodeKey(row.key())), null, format.hashed(row.value()));
       }
     }
     byKey.setComponents(sums);
@@ -356,7 +356,7 @@ final class Rows implements StoredRows, Place {
     byKey.addKey((value == null ? 0 : ofKey) - (old == null ? 0 : ofKey));
     ComponentSums sums = byKey.components();
     if (sums != null) {
-      byKey.setComponents(sums.after(ofKey, old, value));
+      byKey.setComponents(sums.after(ofKey, old == null ? null : format.hashed(old), value == null ? null : format.hashed(value)));
     }
     if (old != null) {
       byKey.add(-overhead - old.length, -hashOf(ofKey, old));
@@ -381,7 +381,7 @@ final class Rows implements StoredRows, Place {
       return RowHash.add(ofKey, Arrays.copyOf(value, value.length - KeyRows.PLACE_BYTES));
     }
     boolean isPage = seed == SEED_OF_EXPIRING || seed == SEED_OF_OUTCOMES;
-    return isPage && !tree().isOnDisk() ? 0 : RowHash.add(ofKey, value);
+    return isPage && !tree().isOnDisk() ? 0 : RowHash.add(ofKey, format.hashed(value));
   }
 
   /** Returns the timer that fires first, or null if there is none or all are parked. */

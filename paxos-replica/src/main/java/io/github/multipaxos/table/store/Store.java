@@ -151,11 +151,6 @@ public final class Store<S> {
     return access.isCaller();
   }
 
-  /** Describes where rows were not stored as they were given. Called by any thread. */
-  public Optional<String> silentChanges() {
-    return schema.changes().warning();
-  }
-
   /** Returns the likely mistakes that have been noticed. Called by any thread. */
   public List<Finding> findings() {
     List<Finding> all = new ArrayList<>(Stream.ofNullable(access.strayRead()).toList());
@@ -462,9 +457,6 @@ public final class Store<S> {
     end();
     backing.afterCommit();
     fillIndexes();
-    if (access.isGuarded()) { // not in put, where the stack may be too full for a logger
-      schema.changes().logNew();
-    }
   }
 
   /** Ends a call, and drops its changes. */
