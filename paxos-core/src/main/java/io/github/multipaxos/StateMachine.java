@@ -19,15 +19,31 @@ import java.io.InputStream;
  * <p><b>Divergence.</b> Replicas whose states differ are detected at run time. Every {@value
  * StateHash#EVERY_SLOTS} slots, and about once a second while slots are fewer, the replicas compare
  * hashes of the commands applied, the results of {@code apply} and {@link #digest}. Results are
- * left out between releases that declare different records or enums as their result. A replica that
- * differs from the majority stops and reports the slot. Without a {@code digest}, differing states
- * are detected only when {@code apply} returns different results. The following results are hashed:
- * null, a string, a boxed primitive, an enum, an array, or a record, list, set, map or optional of
- * these. A queue counts as a list if the result type declares a {@code Queue} or a {@code Deque}.
- * Results of other types are ignored. Only the first 16 elements of a list or an array are hashed,
- * but byte arrays are hashed in full. For a set or map with more than 16 elements, only the size is
- * hashed. Implement {@code digest} if replicas with different states could still return the same
- * results, for instance because {@code apply} always returns null.
+ * left out between releases that declare different classes as their result. A replica that differs
+ * from the majority stops and reports the slot. Without a {@code digest}, differing states are
+ * detected only when {@code apply} returns different results. Implement {@code digest} if replicas
+ * with different states could still return the same results, for instance because {@code apply}
+ * always returns null.
+ *
+ * <p><b>Compared results.</b> The following values are hashed, in a result and within each other:
+ *
+ * <ul>
+ *   <li>null, strings, boxed primitives, enums, arrays, collections, maps and optionals
+ *   <li>{@code UUID}, {@code BigInteger}, {@code BigDecimal} without its scale, the dates, times,
+ *       zones and amounts of {@code java.time}, {@code Date}, {@code URI}, {@code Locale}, {@code
+ *       Currency}, {@code BitSet}, {@code Bytes}, and the remaining bytes of a {@code ByteBuffer}
+ *   <li>records, unless their module hides them from this library
+ *   <li>the protobuf messages that the result type declares, without unknown fields and extensions.
+ *       Messages of the lite runtime are not hashed
+ *   <li>the classes that the result type declares and that override {@code equals}. Of these, only
+ *       the final fields count that are public or have a getter, and that are not transient
+ * </ul>
+ *
+ * <p>Any other object is ignored. If the result type admits one and there is no {@code digest}, the
+ * node logs a warning at its start. At most ten levels of nesting count, of which sessions take
+ * two. A collection may have 1,024 elements, and divides that limit among the collections in it. Of
+ * a longer list or array, the first elements count, and of a larger set or map only the size.
+ * Strings and bytes count in full. A cluster below level 15 compares fewer results.
  *
  * <p><b>New releases.</b> The old release must be able to read the snapshots of the new one, both
  * on other members and after a rollback. With {@code CborSnapshots}, give a new component a default

@@ -117,7 +117,7 @@ class LargeAnswersTest {
       Page page = (Page) cluster.replica(1).client().exec(40).join();
 
       assertThat(page.tables()).hasSize(40);
-      assertThat(ENCODED).hasValue(2);
+      assertThat(ENCODED).hasValue(2 + 40); // The hash of the result reads each row once.
     }
   }
 

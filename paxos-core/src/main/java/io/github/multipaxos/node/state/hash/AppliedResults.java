@@ -25,6 +25,8 @@ public final class AppliedResults {
 
   private final boolean hashesQueues;
   private final @Nullable RequestShapes requests;
+  private @Nullable ResultHash wide;
+  private @Nullable RequestShapes wideRequests;
   private long version;
   private final RollingHash hash = new RollingHash();
   private boolean isComplete = true;
@@ -59,6 +61,7 @@ public final class AppliedResults {
    * raised during a dispute (rule M12), which this reset must not settle.
    */
   void use(int hashing, int application) {
+    wide = null;
     long next = (long) hashing << 32 | Integer.toUnsignedLong(application);
     if (next != version) {
       version = next;
@@ -68,9 +71,16 @@ public final class AppliedResults {
     }
   }
 
+  /** Does the same for the wide hash, with the shapes of the typed requests if there are any. */
+  void useWide(ResultHash function, @Nullable RequestShapes shapes, int application) {
+    use(shapes == null ? ResultHash.WIDE_VERSION : ResultHash.WIDE_BY_REQUEST_VERSION, application);
+    wide = function;
+    wideRequests = shapes;
+  }
+
   /** Returns whether results are hashed as from level 7 on. */
   public boolean isSparse() {
-    return version >> 32 == ResultHash.SPARSE_VERSION || isByRequest(version);
+    return version >> 32 != ResultHash.VERSION;
   }
 
   boolean knowsRequests() {
@@ -78,7 +88,8 @@ public final class AppliedResults {
   }
 
   private static boolean isByRequest(long version) {
-    return version >> 32 == ResultHash.BY_REQUEST_VERSION;
+    return version >> 32 == ResultHash.BY_REQUEST_VERSION
+        || version >> 32 == ResultHash.WIDE_BY_REQUEST_VERSION;
   }
 
   /**
@@ -92,19 +103,20 @@ public final class AppliedResults {
   public record Mark(long version, boolean isComplete, long hash) {}
 
   public void add(@Nullable Object result) {
-    hash.add(ResultHash.of(isSparse(), hashesQueues).hash(result));
+    hash.add((wide != null ? wide : ResultHash.of(isSparse(), hashesQueues)).hash(result));
   }
 
   /** Adds the result of a command of the log. */
   public void add(@Nullable Object command, @Nullable Object result) {
-    if (requests == null || !isByRequest(version)) {
+    RequestShapes shapes = wide != null ? wideRequests : requests;
+    if (shapes == null || !isByRequest(version)) {
       add(result);
       return;
     }
-    RequestShapes.Hashing hashing = requests.of(command);
+    RequestShapes.Hashing hashing = shapes.of(command);
     long before = hash.value();
     long types = RollingHash.mix(before >>> 32 << 32 | Integer.toUnsignedLong(hashing.version()));
-    long own = ResultHash.byRequest(hashing.hashesQueues()).hash(result);
+    long own = (wide != null ? wide : ResultHash.byRequest(hashing.hashesQueues())).hash(result);
     hash.reset(types << 32 | RollingHash.mix(before ^ own) >>> 32);
   }
 
@@ -199,7 +211,8 @@ public final class AppliedResults {
    * are hashed by request.
    */
   public void reset(Mark mark) {
-    isInherited = mark.version() != version && isByRequest(mark.version()) && isByRequest(version);
+    isInherited =
+        mark.version() != version && mark.version() >> 32 == version >> 32 && isByRequest(version);
     isComplete = mark.isComplete() && (mark.version() == version || isInherited);
     isRecent = false;
     hash.reset(mark.hash());

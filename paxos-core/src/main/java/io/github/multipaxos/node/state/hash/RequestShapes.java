@@ -28,6 +28,11 @@ final class RequestShapes {
    * @param ofUntyped applies to the requests that declare no result of their own
    */
   RequestShapes(StateMachine<?, ?> application, ResultTypes types, Hashing ofUntyped) {
+    this(application, types, ofUntyped, /* isWide= */ false);
+  }
+
+  RequestShapes(
+      StateMachine<?, ?> application, ResultTypes types, Hashing ofUntyped, boolean isWide) {
     this.types = types;
     this.ofUntyped = ofUntyped;
     ofLibrary = new Hashing(application.digestVersion(), false);
@@ -37,11 +42,12 @@ final class RequestShapes {
         .forEach(
             (request, result) ->
                 byRequest.put(
-                    request, byType.computeIfAbsent(result, it -> hashingOf(application, it))));
+                    request,
+                    byType.computeIfAbsent(result, it -> hashingOf(application, it, isWide))));
   }
 
-  private Hashing hashingOf(StateMachine<?, ?> application, Type result) {
-    ResultShape.Shape shape = ResultShape.of(application, result);
+  private Hashing hashingOf(StateMachine<?, ?> application, Type result, boolean isWide) {
+    ResultShape.Shape shape = ResultShape.of(application, result, isWide);
     int names = shape.isOpen() ? CodecNames.versionOf(types.namesOf(result)) : 0;
     int version = 31 * (31 * shape.hash() + shape.details()) + names;
     return new Hashing(31 * version + ofLibrary.version, shape.hasQueue());

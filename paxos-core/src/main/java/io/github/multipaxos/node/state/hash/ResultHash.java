@@ -7,9 +7,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Array;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.zip.CRC32C;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * would stop a healthy node. If the state machine implements {@code digest()}, its digest can still
  * reveal divergence that these hashes miss. The hash function for each class is chosen once and
  * cached.
+ *
+ * <p>The <em>wide</em> hash of level 15 also supports {@link ValueHashes} and all collections, and
+ * each {@link ValueClass} and {@link Protobuf} message that the type of the results declares.
  */
 public final class ResultHash {
 
@@ -52,6 +57,11 @@ public final class ResultHash {
   /** The version from level 14 on for typed requests. It is sparse too, and covers their types. */
   static final int BY_REQUEST_VERSION = 3;
 
+  /** The versions of the wide hash, which take the place of the two above from level 15 on. */
+  static final int WIDE_VERSION = 4;
+
+  static final int WIDE_BY_REQUEST_VERSION = 5;
+
   /**
    * The maximum number of elements of a collection that are hashed. For a longer list, only the
    * size and the first elements are hashed; for a larger set or map, only the size.
@@ -60,10 +70,20 @@ public final class ResultHash {
 
   private static final int MAX_DEPTH = 4;
 
+  /**
+   * The limit of the wide hash. A collection shares it among its elements, so nested collections
+   * cost no more than a flat one.
+   */
+  private static final int WIDE_ELEMENTS = 1024;
+
+  private static final int WIDE_DEPTH = 10;
+
   /** The hash of null and of values nested too deeply; unlikely to collide with other hashes. */
   private static final long ABSENT = 0x6E756C6C;
 
   private static final long UNDONE = 0x756E_646F_6E65L;
+
+  private static final Hasher IGNORED = (value, levels, elements) -> 0;
 
   /** By whether they are sparse, and then by whether they hash queues. */
   private static final ResultHash[][] ALL = {
@@ -79,6 +99,12 @@ public final class ResultHash {
   private final boolean isSparse;
   private final boolean hashesQueues;
   private final boolean unwraps;
+
+  /** The declared classes and descriptors that count; null unless the hash is wide. */
+  private final @Nullable Set<Object> declared;
+
+  /** A wide hash belongs to one state machine, so no class may keep it. */
+  private final Map<Class<?>, Hasher> wideHashers = new ConcurrentHashMap<>();
 
   /** The hashers to which classes refer only weakly. None of them refers to its class. */
   private final Set<Hasher> kept = ConcurrentHashMap.newKeySet();
@@ -98,6 +124,12 @@ public final class ResultHash {
       };
 
   private ResultHash(boolean isSparse, boolean hashesQueues, boolean unwraps) {
+    this(isSparse, hashesQueues, unwraps, null);
+  }
+
+  private ResultHash(
+      boolean isSparse, boolean hashesQueues, boolean unwraps, @Nullable Set<Object> declared) {
+    this.declared = declared;
     this.unwraps = unwraps;
     this.isSparse = isSparse;
     this.hashesQueues = hashesQueues;
@@ -122,29 +154,82 @@ public final class ResultHash {
     return BY_REQUEST[hashesQueues ? 1 : 0];
   }
 
-  /** Hashes the values of one class; {@code levels} limits the depth of nested values. */
-  private interface Hasher {
-    long hash(Object value, int levels) throws ReflectiveOperationException;
+  /**
+   * Returns the hash function of a state machine from level 15 on.
+   *
+   * @param declared see {@link ResultShape.Shape}
+   * @param unwraps whether it is for typed requests; see {@link #byRequest}
+   */
+  static ResultHash wide(Set<Object> declared, boolean unwraps) {
+    return new ResultHash(true, true, unwraps, declared);
+  }
+
+  /** Hashes the values of one class, within limits of their depth and of their elements. */
+  interface Hasher {
+    long hash(Object value, int levels, int elements) throws ReflectiveOperationException;
   }
 
   /** Returns the hash of a result; 0 for one that cannot be compared between processes. */
   public long hash(@Nullable Object result) {
     try {
-      return hash(result, MAX_DEPTH);
+      return declared == null
+          ? hash(result, MAX_DEPTH, MAX_ELEMENTS)
+          : hash(result, WIDE_DEPTH, WIDE_ELEMENTS);
     } catch (ReflectiveOperationException | RuntimeException e) { // thrown by the result's own code
       return 0;
     }
   }
 
-  private long hash(@Nullable Object value, int levels) throws ReflectiveOperationException {
+  long hash(@Nullable Object value, int levels, int elements) throws ReflectiveOperationException {
     if (value == null || levels == 0) {
       return ABSENT;
     } else if (value instanceof Long || value instanceof Integer || value instanceof String) {
       return value.hashCode(); // spares the most usual values the lookup
+    } else if (declared != null) {
+      Hasher known = wideHashers.get(value.getClass());
+      if (known == null) {
+        known = wideHasherOf(value.getClass(), declared);
+        wideHashers.put(value.getClass(), known);
+      }
+      return known.hash(value, levels, elements);
     }
     Object found = hashers.get(value.getClass());
     Object hasher = found instanceof WeakReference<?> weak ? weak.get() : found;
-    return ((Hasher) Objects.requireNonNull(hasher)).hash(value, levels);
+    return ((Hasher) Objects.requireNonNull(hasher)).hash(value, levels, elements);
+  }
+
+  private Hasher wideHasherOf(Class<?> type, Set<Object> counted)
+      throws ReflectiveOperationException {
+    Hasher narrow = hasherOf(type);
+    ToLongFunction<Object> function = ValueHashes.functionOf(type).orElse(null);
+    if (!narrow.equals(IGNORED)) {
+      return narrow;
+    } else if (function != null) {
+      return (value, levels, elements) -> function.applyAsLong(value);
+    } else if (Collection.class.isAssignableFrom(type)) {
+      return (value, levels, elements) -> hashInAnyOrder((Collection<?>) value, levels, elements);
+    } else if (Map.Entry.class.isAssignableFrom(type)) {
+      return (value, levels, elements) -> hashEntry((Map.Entry<?, ?>) value, levels - 1, elements);
+    }
+    // A subclass that is not declared, such as a proxy, may equal an object of its superclass.
+    for (Class<?> it = type; it != null; it = it.getSuperclass()) {
+      if (counted.contains(it)) {
+        return fieldHasher(ValueClass.of(it).orElseThrow().fields());
+      }
+    }
+    return Protobuf.hasherOf(type, counted, this).orElse(IGNORED);
+  }
+
+  /** Reflection lists the fields in no specified order. */
+  private Hasher fieldHasher(List<Field> fields) {
+    return (value, levels, elements) -> {
+      long hash = 1;
+      for (Field field : fields) {
+        long content = hash(field.get(value), levels - 1, elements);
+        hash += RollingHash.mix(31 * content + field.getName().hashCode());
+      }
+      return hash;
+    };
   }
 
   private Hasher hasherOf(Class<?> type) {
@@ -152,104 +237,122 @@ public final class ResultHash {
         || type == Boolean.class
         || type == Character.class
         || (Number.class.isAssignableFrom(type) && type.getPackageName().equals("java.lang"))) {
-      return (value, levels) -> value.hashCode(); // the JDK specifies these hash codes
+      return (value, levels, elements) -> value.hashCode(); // the JDK specifies these hash codes
     } else if (Undone.class.isAssignableFrom(type)) {
-      return (value, levels) -> UNDONE;
+      return (value, levels, elements) -> UNDONE;
     } else if (Carried.class.isAssignableFrom(type)) {
-      return (value, levels) -> hash(((Carried) value).value(), levels);
+      return (value, levels, elements) -> hash(((Carried) value).value(), levels, elements);
     } else if (Enum.class.isAssignableFrom(type)) {
-      return (value, levels) -> ((Enum<?>) value).name().hashCode();
+      return (value, levels, elements) -> ((Enum<?>) value).name().hashCode();
     } else if (type == byte[].class) {
-      return (value, levels) -> checksum((byte[]) value);
+      return (value, levels, elements) -> ValueHashes.of(ByteBuffer.wrap((byte[]) value));
     } else if (type.isArray()) {
       return this::hashArray;
     } else if (type.isRecord()) {
       return recordHasher(type);
     } else if (type == Optional.class) {
-      return (value, levels) -> 31 + hash(((Optional<?>) value).orElse(null), levels - 1);
+      return (value, levels, elements) ->
+          31 + hash(((Optional<?>) value).orElse(null), levels - 1, elements);
     } else if (List.class.isAssignableFrom(type)) {
-      return (value, levels) -> hashInOrder((List<?>) value, levels);
+      return (value, levels, elements) -> hashInOrder((List<?>) value, levels, elements);
     } else if (hashesQueues && Queue.class.isAssignableFrom(type)) {
-      return (value, levels) -> hashQueue((Queue<?>) value, levels);
+      return (value, levels, elements) -> hashQueue((Queue<?>) value, levels, elements);
     } else if (Set.class.isAssignableFrom(type)) {
-      return (value, levels) -> hashInAnyOrder((Set<?>) value, levels);
+      return (value, levels, elements) -> hashInAnyOrder((Set<?>) value, levels, elements);
     } else if (Map.class.isAssignableFrom(type)) {
-      return (value, levels) -> hashMap((Map<?, ?>) value, levels);
+      return (value, levels, elements) -> hashMap((Map<?, ?>) value, levels, elements);
     }
-    return (value, levels) -> 0;
+    return IGNORED;
   }
 
-  private static long checksum(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return crc.getValue();
+  /** Returns the limit of elements within each element of a collection. */
+  private int shareOf(int elements, int size) {
+    return declared == null ? elements : Math.max(1, elements / Math.max(1, size));
   }
 
-  private long hashArray(Object array, int levels) throws ReflectiveOperationException {
+  private long hashArray(Object array, int levels, int elements)
+      throws ReflectiveOperationException {
     int length = Array.getLength(array);
+    int share = shareOf(elements, length);
     long hash = length;
-    for (int i = 0; i < Math.min(length, MAX_ELEMENTS); i++) {
-      hash = 31 * hash + hash(Array.get(array, i), levels - 1);
+    for (int i = 0; i < Math.min(length, elements); i++) {
+      hash = 31 * hash + hash(Array.get(array, i), levels - 1, share);
     }
     return hash;
   }
 
-  private long hashInOrder(Collection<?> values, int levels) throws ReflectiveOperationException {
-    long hash = values.size();
+  private long hashInOrder(Collection<?> values, int levels, int elements)
+      throws ReflectiveOperationException {
+    int size = values.size();
+    int share = shareOf(elements, size);
+    long hash = size;
     Iterator<?> each = values.iterator();
-    for (int i = 0; i < MAX_ELEMENTS && each.hasNext(); i++) {
-      hash = 31 * hash + hash(each.next(), levels - 1);
+    for (int i = 0; i < elements && each.hasNext(); i++) {
+      hash = 31 * hash + hash(each.next(), levels - 1, share);
     }
     return hash;
   }
 
   /** Equal priority queues may be iterated in different orders. */
-  private long hashQueue(Queue<?> values, int levels) throws ReflectiveOperationException {
-    return values.spliterator().hasCharacteristics(Spliterator.ORDERED)
-        ? hashInOrder(values, levels)
-        : 0;
+  private long hashQueue(Queue<?> values, int levels, int elements)
+      throws ReflectiveOperationException {
+    if (values.spliterator().hasCharacteristics(Spliterator.ORDERED)) {
+      return hashInOrder(values, levels, elements);
+    }
+    return declared == null ? 0 : hashInAnyOrder(values, levels, elements);
   }
 
   /** Hashes a set independently of its order: equal sets may be iterated in different orders. */
-  private long hashInAnyOrder(Set<?> values, int levels) throws ReflectiveOperationException {
-    long hash = values.size();
-    if (hash <= MAX_ELEMENTS) {
+  long hashInAnyOrder(Collection<?> values, int levels, int elements)
+      throws ReflectiveOperationException {
+    int size = values.size();
+    int share = shareOf(elements, size);
+    long hash = size;
+    if (size <= elements) {
       for (Object value : values) {
-        hash += RollingHash.mix(hash(value, levels - 1));
+        hash += RollingHash.mix(hash(value, levels - 1, share));
       }
     }
     return hash;
   }
 
-  private long hashMap(Map<?, ?> map, int levels) throws ReflectiveOperationException {
-    long hash = map.size();
-    if (hash <= MAX_ELEMENTS) {
+  private long hashMap(Map<?, ?> map, int levels, int elements)
+      throws ReflectiveOperationException {
+    int size = map.size();
+    int share = shareOf(elements, size);
+    long hash = size;
+    if (size <= elements) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        long value = hash(entry.getValue(), levels - 1);
-        hash += RollingHash.mix(31 * hash(entry.getKey(), levels - 1) + value);
+        hash += hashEntry(entry, levels - 1, share);
       }
     }
     return hash;
+  }
+
+  private long hashEntry(Map.Entry<?, ?> entry, int levels, int elements)
+      throws ReflectiveOperationException {
+    long value = hash(entry.getValue(), levels, elements);
+    return RollingHash.mix(31 * hash(entry.getKey(), levels, elements) + value);
   }
 
   private Hasher recordHasher(Class<?> type) {
-    RecordComponent[] declared = type.getRecordComponents();
-    Component[] components = new Component[declared.length];
-    for (int i = 0; i < declared.length; i++) {
-      Method accessor = declared[i].getAccessor();
+    RecordComponent[] all = type.getRecordComponents();
+    Component[] components = new Component[all.length];
+    for (int i = 0; i < all.length; i++) {
+      Method accessor = all[i].getAccessor();
       try {
         if (!accessor.trySetAccessible()) { // the record's module is not open to this one
-          return (value, levels) -> 0;
+          return (value, levels, elements) -> 0;
         }
         components[i] = new Component(MethodHandles.lookup().unreflect(accessor));
       } catch (IllegalAccessException e) {
         throw new IllegalStateException("the access was granted", e);
       }
     }
-    return (value, levels) -> {
+    return (value, levels, elements) -> {
       long hash = isSparse ? 1 : components.length;
       for (Component each : components) {
-        long component = each.hashIn(value, levels - 1);
+        long component = each.hashIn(value, levels - 1, elements);
         if (!isSparse || !isEmpty(component)) {
           hash = 31 * hash + component;
         }
@@ -270,7 +373,7 @@ public final class ResultHash {
           declared.asType(MethodType.methodType(isLong ? long.class : Object.class, Object.class));
     }
 
-    long hashIn(Object record, int levels) throws ReflectiveOperationException {
+    long hashIn(Object record, int levels, int elements) throws ReflectiveOperationException {
       Object value;
       try {
         if (isLong) { // spares the box
@@ -281,7 +384,7 @@ public final class ResultHash {
       } catch (Throwable e) {
         throw new InvocationTargetException(e);
       }
-      return hash(unwraps ? contentOf(value) : value, levels);
+      return hash(unwraps ? contentOf(value) : value, levels, elements);
     }
   }
 

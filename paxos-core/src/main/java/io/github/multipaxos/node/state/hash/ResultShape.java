@@ -2,6 +2,7 @@ package io.github.multipaxos.node.state.hash;
 
 import io.github.multipaxos.StateMachine;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -43,6 +44,8 @@ final class ResultShape {
           OptionalDouble.class,
           Double.class);
 
+  private static final Set<Class<?>> HASHED = Set.of(String.class, Optional.class, Map.Entry.class);
+
   private final Set<Type> seen = new HashSet<>();
   private final Set<String> facts = new TreeSet<>();
 
@@ -52,15 +55,22 @@ final class ResultShape {
   private boolean isOpen;
   private boolean hasQueue;
 
+  private final Set<Object> covered = new HashSet<>();
+  private final Set<String> ignored = new TreeSet<>();
+
   private final boolean unwraps;
 
-  private ResultShape(boolean unwraps) {
+  /** Whether it is the shape for the wide hash, which enters further classes. */
+  private final boolean isWide;
+
+  private ResultShape(boolean unwraps, boolean isWide) {
+    this.isWide = isWide;
     this.unwraps = unwraps;
   }
 
   /** Returns a hash of the shape, and whether a result may have classes that it does not cover. */
-  static Shape of(StateMachine<?, ?> machine) {
-    ResultShape shape = new ResultShape(/* unwraps= */ false);
+  static Shape of(StateMachine<?, ?> machine, boolean isWide) {
+    ResultShape shape = new ResultShape(/* unwraps= */ false, isWide);
     try {
       Type result = argumentOf(machine.getClass(), MACHINE, 1);
       shape.add(result);
@@ -79,8 +89,8 @@ final class ResultShape {
    * Returns the shape of the result that one request of a state machine declares. It does not show
    * whether a component is optional, like {@link ResultHash#byRequest}.
    */
-  static Shape of(StateMachine<?, ?> machine, Type result) {
-    ResultShape shape = new ResultShape(/* unwraps= */ true);
+  static Shape of(StateMachine<?, ?> machine, Type result, boolean isWide) {
+    ResultShape shape = new ResultShape(/* unwraps= */ true, isWide);
     try {
       shape.add(result);
       shape.details.add("result " + nameOf(result));
@@ -95,7 +105,16 @@ final class ResultShape {
     if (isOpen && !own.getModule().isOpen(own.getPackageName(), ResultHash.class.getModule())) {
       details.add("hides the records that no type declares");
     }
-    return new Shape(facts.hashCode(), List.copyOf(details).hashCode(), isOpen, hasQueue);
+    if (isOpen && ignored.isEmpty()) {
+      ignored.add("a raw type, a wildcard or a type variable");
+    }
+    return new Shape(
+        facts.hashCode(),
+        List.copyOf(details).hashCode(),
+        isOpen,
+        hasQueue,
+        Set.copyOf(covered),
+        List.copyOf(ignored));
   }
 
   /**
@@ -103,8 +122,17 @@ final class ResultShape {
    *
    * @param hash covers which types occur
    * @param details covers where they occur, and which records their module hides from the library
+   * @param declared the value classes and protobuf descriptors that the shape covers. Only these
+   *     count in the wide hash, since a release may change any other without a new basis
+   * @param ignored the names of the types that the wide hash does not cover in full
    */
-  record Shape(int hash, int details, boolean isOpen, boolean hasQueue) {}
+  record Shape(
+      int hash,
+      int details,
+      boolean isOpen,
+      boolean hasQueue,
+      Set<Object> declared,
+      List<String> ignored) {}
 
   /** Adds the result types that commands declare for themselves (rule SV4). */
   private void addResultsOf(Class<?> commands) {
@@ -175,7 +203,9 @@ final class ResultShape {
     }
     facts.add(type.getSimpleName());
     hasQueue |= type == Queue.class || type == Deque.class;
-    if (type.isArray()) {
+    if (isWide && ValueHashes.functionOf(type).isPresent()) {
+      return; // Some of these are sealed only in later JDKs.
+    } else if (type.isArray()) {
       add(type.getComponentType());
     } else if (type.isEnum()) {
       Arrays.stream(type.getEnumConstants()).forEach(it -> facts.add(((Enum<?>) it).name()));
@@ -189,10 +219,11 @@ final class ResultShape {
                 + ":"
                 + (unwraps ? nameOf(declared) : component.getType().getSimpleName()));
         String place = type.getSimpleName() + "." + component.getName();
-        details.add(
-            component.getAccessor().trySetAccessible()
-                ? place + " is " + nameOf(declared)
-                : place + " is hidden");
+        boolean isVisible = component.getAccessor().trySetAccessible();
+        details.add(place + " is " + (isVisible ? nameOf(declared) : "hidden"));
+        if (!isVisible) {
+          ignored.add(type.getName());
+        }
         if (!(declared instanceof TypeVariable)) { // added as an argument
           add(declared);
         }
@@ -202,6 +233,29 @@ final class ResultShape {
       Arrays.stream(type.getPermittedSubclasses()).forEach(this::addClass);
     } else if (!Collection.class.isAssignableFrom(type) && !Map.class.isAssignableFrom(type)) {
       isOpen |= type == Object.class || type == Record.class || type.isInterface();
+      if (isWide && !addOther(type)) {
+        ignored.add(type.getName());
+      }
     }
+  }
+
+  /** Returns whether the wide hash covers all of a class. */
+  private boolean addOther(Class<?> type) {
+    if (MethodType.methodType(type).unwrap().returnType().isPrimitive() || HASHED.contains(type)) {
+      return true;
+    } else if (Protobuf.owns(type)) {
+      return Protobuf.describe(type, covered, facts);
+    }
+    ValueClass value = ValueClass.of(type).orElse(null);
+    if (value == null) {
+      return false;
+    }
+    covered.add(type);
+    for (Field field : value.fields()) {
+      facts.add(
+          type.getSimpleName() + "." + field.getName() + ":" + nameOf(field.getGenericType()));
+      add(field.getGenericType());
+    }
+    return value.isWhole();
   }
 }

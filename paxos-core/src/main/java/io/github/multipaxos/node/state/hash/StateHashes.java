@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.state.hash;
 
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.state.names.TypeGraph;
@@ -11,13 +12,18 @@ import io.github.multipaxos.wrapper.CodecNames;
 import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.ResultTypes;
 import io.github.multipaxos.wrapper.Sampler;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Computes the hashes that replicas compare, and their bases (rule L10). Each level keeps its form,
  * because the replay of an old log is checked against the hash that was stored with it.
  */
 public final class StateHashes {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /** Added to the version of results whose queues are hashed, which earlier releases leave out. */
   private static final int QUEUES_VERSION = 1_000_003;
@@ -31,6 +37,13 @@ public final class StateHashes {
   private final int firstDigestVersion;
   private final StateMachine<?, ?> machine;
   private final AppliedResults results;
+  private final ResultHash wide;
+  private final int wideVersion;
+  private final @Nullable RequestShapes wideRequests;
+
+  /** The types of results that are not compared in full, until a missing digest is reported. */
+  private List<String> ignored;
+
   private int aliases;
   private boolean hasOrderChecks;
   private volatile boolean isSampled;
@@ -38,8 +51,7 @@ public final class StateHashes {
   /** Creates the hashes of a state machine, whose commands have these names. */
   public StateHashes(StateMachine<?, ?> machine, Set<String> commands) {
     int version = machine.digestVersion();
-    ResultShape.Shape outer = ResultShape.of(machine);
-    ResultShape.Shape shape = outer.isOpen() ? ResultShape.of(machine.innermost()) : outer;
+    ResultShape.Shape shape = shapeOf(machine, /* isWide= */ false);
     int hashing = shape.hasQueue() ? QUEUES_VERSION : 0;
     // A result of an unknown type may contain a command, and change with it. Sessions have added
     // the names of the results themselves.
@@ -55,6 +67,21 @@ public final class StateHashes {
             .map(it -> new RequestShapes(machine.innermost(), it, ofUntyped))
             .orElse(null);
     results = new AppliedResults(ResultHash.VERSION, wholeVersion, shape.hasQueue(), requests);
+
+    ResultShape.Shape all = shapeOf(machine, /* isWide= */ true);
+    wideVersion = 31 * (31 * all.details() + all.hash()) + (all.isOpen() ? wholeVersion : version);
+    var ofAll = new RequestShapes.Hashing(wideVersion, true);
+    wideRequests =
+        Parts.inside(machine, ResultTypes.class)
+            .map(it -> new RequestShapes(machine.innermost(), it, ofAll, /* isWide= */ true))
+            .orElse(null);
+    wide = ResultHash.wide(all.declared(), /* unwraps= */ wideRequests != null);
+    ignored = Sampler.inside(machine).isPresent() ? List.of() : all.ignored();
+  }
+
+  private static ResultShape.Shape shapeOf(StateMachine<?, ?> machine, boolean isWide) {
+    ResultShape.Shape outer = ResultShape.of(machine, isWide);
+    return outer.isOpen() ? ResultShape.of(machine.innermost(), isWide) : outer;
   }
 
   public AppliedResults results() {
@@ -70,7 +97,9 @@ public final class StateHashes {
   public void use(Versions used) {
     LevelRules rules = LevelRules.of(used);
     hasOrderChecks = rules.hasOrderChecks();
-    if (rules.comparesSeparately() && results.knowsRequests()) {
+    if (rules.hashesOtherClasses()) {
+      results.useWide(wide, wideRequests, wideVersion);
+    } else if (rules.comparesSeparately() && results.knowsRequests()) {
       results.use(ResultHash.BY_REQUEST_VERSION, 31 * resultDetails + resultVersion);
     } else if (rules.hasReleaseChecks()) {
       results.use(ResultHash.SPARSE_VERSION, 31 * resultDetails + resultVersion);
@@ -122,6 +151,15 @@ public final class StateHashes {
     long digest = sample.content();
     isSampled = digestVersion != firstDigestVersion;
     boolean hasDigest = digest != StateMachine.NO_DIGEST;
+    if (!hasDigest && !isSampled && !ignored.isEmpty()) {
+      LOG.warn(
+          "the state machine needs a digest(): the replicas cannot compare all of its results, so one"
+              + " with another state may go on serving machine={} types={} action=override digest(),"
+              + " or return records",
+          machine.innermost().getClass().getName(),
+          ignored);
+      ignored = List.of();
+    }
     if (isSampled && !results.isSparse()) { // this basis could not tell one sample from another
       hasDigest = false;
       digest = StateMachine.NO_DIGEST;
