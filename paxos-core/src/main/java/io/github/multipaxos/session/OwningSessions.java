@@ -67,7 +67,8 @@ public final class OwningSessions<C, R>
                 it::digestAround,
                 () -> it.sessions.evictResultsTo(0),
                 it::isNew,
-                it::wakeUp));
+                it::wakeUp,
+                it.sessions.answers()));
   }
 
   private final OwningStateMachine<C, R> machine;

@@ -14,14 +14,17 @@ import io.github.multipaxos.session.SessionCommand.KeepAlive;
 import io.github.multipaxos.session.SessionCommand.Open;
 import io.github.multipaxos.session.SessionCommand.Plain;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
+import io.github.multipaxos.wrapper.AnswerSchema;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import io.github.multipaxos.wrapper.CodecNames;
+import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -47,12 +50,14 @@ public final class SessionMachine<C, R>
 
   static {
     Wrapper.register(
-        SessionMachine.class, it -> new Wrapper("sessions", it.machine, it::digestAround));
+        SessionMachine.class,
+        it -> new Wrapper("sessions", it.machine, it::digestAround, it.answers));
   }
 
   private final StateMachine<C, R> machine;
   private final Codec<R> resultCodec;
   private final int resultNames;
+  private final transient AnswerSchema answers;
   private final SessionLimits limits;
   private final transient BiFunction<Exec<C>, Moment, R> withoutSession;
   private final transient RareWarning codecWarning = new RareWarning(SessionMachine.class);
@@ -71,7 +76,10 @@ public final class SessionMachine<C, R>
   public SessionMachine(StateMachine<C, R> machine, Codec<R> resultCodec, SessionLimits limits) {
     this.machine = machine;
     this.resultCodec = resultCodec.withNulls();
-    this.resultNames = CodecNames.versionOf(resultCodec.names());
+    Set<String> names = resultCodec.names();
+    this.resultNames = CodecNames.versionOf(names);
+    this.answers =
+        Parts.of(resultCodec, AnswerSchema.class).orElse(AnswerSchema.of(names, Set.of()));
     this.limits = limits;
     this.withoutSession = (exec, at) -> machine.apply(exec.command(), at);
     this.table = new SessionTable(limits);
@@ -81,6 +89,10 @@ public final class SessionMachine<C, R>
   public SessionReply<R> apply(SessionCommand<C> command, Moment at) {
     table.expire(at.timeMillis());
     return apply(command, false, at, at.timeMillis(), withoutSession);
+  }
+
+  AnswerSchema answers() {
+    return answers;
   }
 
   /** Ends the sessions that have expired at this time of their clock, and returns them. */

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  * @param onErasure drops the stored results, which may quote deleted data (rule BD9)
  * @param isNew says whether a request would reach the wrapped state machine now (rule BD5)
  * @param wakeUp turns the command of a wake-up into the one to propose now, if any (rule BD12)
+ * @param answers the names of the results that it encodes, and of its service's events (rule RL2)
  */
 public record Wrapper(
     String kind,
@@ -29,11 +30,21 @@ public record Wrapper(
     LongUnaryOperator digestAround,
     Runnable onErasure,
     Predicate<Object> isNew,
-    Function<Object, Optional<?>> wakeUp) {
+    Function<Object, Optional<?>> wakeUp,
+    AnswerSchema answers) {
+
+  /** Describes a wrapper that encodes no results. */
+  public Wrapper(String kind, StateMachine<?, ?> wrapped, LongUnaryOperator digestAround) {
+    this(kind, wrapped, digestAround, AnswerSchema.NONE);
+  }
 
   /** Describes a wrapper that takes no part in erasures and trials. */
-  public Wrapper(String kind, StateMachine<?, ?> wrapped, LongUnaryOperator digestAround) {
-    this(kind, wrapped, digestAround, () -> {}, request -> true, Optional::of);
+  public Wrapper(
+      String kind,
+      StateMachine<?, ?> wrapped,
+      LongUnaryOperator digestAround,
+      AnswerSchema answers) {
+    this(kind, wrapped, digestAround, () -> {}, request -> true, Optional::of, answers);
   }
 
   /**

@@ -281,7 +281,10 @@ class ChangedQueriesTest {
 
   @Test
   void aRetryGetsNoPartOfAStoredResultThatTheMemberCannotRead() {
-    try (var cluster = new DrivenReplicas(1, Full::new)) {
+    try (var cluster = new DrivenReplicas(1, Brief::new)) {
+      cluster.rest();
+      cluster.start(1, Full::new);
+      cluster.rest();
       var opened = (SessionReply.Opened<?>) send(cluster, new SessionCommand.Open<>(60_000));
       var command = new SessionCommand.Exec<>(opened.session(), 1, 0, "ann");
       assertThat(send(cluster, command)).isInstanceOf(SessionReply.Applied.class);

@@ -21,6 +21,7 @@ import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.AnswerSchema;
 import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.QuickRead;
 import io.github.multipaxos.wrapper.Wrapper;
@@ -110,8 +111,11 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
       Consumer<PaxosNode.Builder<?, ?>> node)
       throws IOException {
     WindowOffer offer = new WindowOffer(limits);
+    AnswerSchema answers =
+        Parts.of(machine, AnswerSchema.class)
+            .orElseGet(() -> AnswerSchema.of(service.replies().names(), service.events().names()));
     OwningSessions<C, R> sessions =
-        new OwningSessions<>(machine, offer.measuringResults(service.replies()), limits);
+        new OwningSessions<>(machine, offer.measuringResults(service.replies(), answers), limits);
     var builder =
         PaxosNode.builder(
                 sessions, SessionRequest.codec(offer.measuringCommands(service.requests())))

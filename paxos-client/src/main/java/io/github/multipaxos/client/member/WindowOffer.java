@@ -5,8 +5,11 @@ import io.github.multipaxos.client.logic.MeanSize;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.wrapper.AnswerSchema;
 import io.github.multipaxos.wrapper.BoundedCodec;
+import io.github.multipaxos.wrapper.Parts;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +53,7 @@ final class WindowOffer {
   }
 
   <C> Codec<C> measuringCommands(Codec<C> codec) {
-    return new Measuring<>(codec, commands::add);
+    return new Measuring<>(codec, commands::add, List.of());
   }
 
   /** Measures a command that passes no codec. */
@@ -58,13 +61,15 @@ final class WindowOffer {
     commands.add(command.size());
   }
 
-  <R> Codec<R> measuringResults(Codec<R> codec) {
+  /** Returns the codec for the sessions, which also tells them all that clients read. */
+  <R> Codec<R> measuringResults(Codec<R> codec, AnswerSchema answers) {
     return new Measuring<>(
         codec.withNulls(),
         bytes -> {
           results.add(bytes);
           lastResultBytes = bytes;
-        });
+        },
+        List.of(answers));
   }
 
   /** Returns the size of the result of the command that has just been applied, once. */
@@ -133,7 +138,13 @@ final class WindowOffer {
     return inNode.containsKey(session);
   }
 
-  private record Measuring<T>(Codec<T> codec, IntConsumer sizes) implements BoundedCodec<T> {
+  private record Measuring<T>(Codec<T> codec, IntConsumer sizes, List<?> parts)
+      implements BoundedCodec<T>, Parts {
+    @Override
+    public <P> Optional<P> part(Class<P> type) {
+      return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
     @Override
     public byte @Nullable [] encodeWithin(T value, int maxBytes) {
       byte[] bytes = BoundedCodec.tryEncode(codec, value, maxBytes);

@@ -9,6 +9,7 @@ import io.github.multipaxos.node.state.hash.PrefixHashes;
 import io.github.multipaxos.node.state.names.Announcement;
 import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.skip.Skips;
+import io.github.multipaxos.protocol.step.LevelRules;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -155,7 +156,12 @@ public record Checkpoint(
   }
 
   public void writeTo(DataOutputStream out) throws IOException {
-    SnapshotPreamble.write(configuration, SnapshotPreamble.WITH_ERASURES, out);
+    // A cluster that is restored from a backup may have a lower level than its names.
+    boolean hasAnswers = names.hasAnswers() && LevelRules.of(configuration.versions()).isLossless();
+    SnapshotPreamble.write(
+        configuration,
+        hasAnswers ? SnapshotPreamble.WITH_ANSWERS : SnapshotPreamble.WITH_ERASURES,
+        out);
     out.writeLong(slot);
     out.writeLong(timeMillis);
     out.writeLong(hash);
@@ -172,6 +178,9 @@ public record Checkpoint(
     out.writeUTF(written.kind.words());
     out.writeUTF(written.hazard);
     erasures.writeTo(out);
+    if (hasAnswers) {
+      names.writeAnswers(out);
+    }
     application.writeTo(out);
     out.flush();
   }
@@ -207,6 +216,9 @@ public record Checkpoint(
                     header.hasKind() ? in.readUTF() : ""),
                 read.application)
             : read;
-    return header.hasErasures() ? described.with(Erasures.readFrom(in)) : described;
+    Checkpoint all = header.hasErasures() ? described.with(Erasures.readFrom(in)) : described;
+    return header.hasAnswers()
+        ? all.with(all.names.readAnswers(in), all.written, all.application)
+        : all;
   }
 }

@@ -29,8 +29,11 @@ public final class SnapshotPreamble {
   /** Also has the {@link MachineKind} and the hazard of the state. */
   private static final int WITH_KIND = 7;
 
-  /** Also has the erasures. Snapshots are written in this format; the others are only read. */
+  /** Also has the erasures. The formats before it are only read. */
   static final int WITH_ERASURES = 8;
+
+  /** Also has the names of results and events. Written from level 15 on, if there are any. */
+  static final int WITH_ANSWERS = 9;
 
   private static final int MAX_CONFIGURATION_BYTES = 1 << 18;
 
@@ -42,7 +45,8 @@ public final class SnapshotPreamble {
       boolean hasFacts,
       boolean hasReleases,
       boolean hasKind,
-      boolean hasErasures) {}
+      boolean hasErasures,
+      boolean hasAnswers) {}
 
   /** Writes the header of the oldest format that is read, for a snapshot that is migrated. */
   public static void write(ClusterConfiguration configuration, DataOutputStream out)
@@ -78,14 +82,14 @@ public final class SnapshotPreamble {
     }
     int magic = (int) (first >> Integer.SIZE);
     int version = (int) first;
-    if (magic != MAGIC || version < VERSION || version > WITH_ERASURES) {
+    if (magic != MAGIC || version < VERSION || version > WITH_ANSWERS) {
       throw new IOException(
           "the snapshot is written in format "
               + version
               + ", and this release reads format "
               + VERSION
               + " to "
-              + WITH_ERASURES
+              + WITH_ANSWERS
               + (version < VERSION
                   ? "; see docs/operate/old-formats.md: 'paxos migrate' converts the directories of a FileLog"
                   : "; run the release that wrote it, or a later one"));
@@ -100,7 +104,8 @@ public final class SnapshotPreamble {
           version >= WITH_SKIPS,
           version >= WITH_RELEASES,
           version >= WITH_KIND,
-          version >= WITH_ERASURES);
+          version >= WITH_ERASURES,
+          version >= WITH_ANSWERS);
     } catch (IllegalArgumentException e) {
       throw new IOException("the snapshot has " + e.getMessage(), e);
     }

@@ -1,7 +1,5 @@
 package io.github.multipaxos.replica.check;
 
-import static io.github.multipaxos.testkit.replay.SavedDetails.ALL_REQUESTS;
-
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.codec.CborCodec;
@@ -11,6 +9,7 @@ import io.github.multipaxos.testkit.replay.AnswerTypes;
 import io.github.multipaxos.testkit.replay.SavedDetails;
 import io.github.multipaxos.testkit.replay.SavedDetails.Event;
 import io.github.multipaxos.testkit.replay.SavedDetails.Outcome;
+import io.github.multipaxos.wrapper.AnswerSchema;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -30,7 +28,8 @@ import java.util.stream.Stream;
 final class AnswerCheck {
 
   private final SavedDetails saved;
-  private final Map<String, Set<String>> ownResults;
+  private final AnswerSchema savedAnswers;
+  private final AnswerSchema ownAnswers;
   private final Map<String, Optional<Pair>> results = new HashMap<>();
   private final Pair events;
   private final Set<String> unfilled;
@@ -60,7 +59,13 @@ final class AnswerCheck {
       Set<String> unfilled) {
     this.unfilled = unfilled;
     this.saved = saved;
-    this.ownResults = ownResults;
+    // An application that has published nothing has the default type, and may choose another.
+    boolean hasEvents =
+        !saved.eventNames().equals(CborCodec.of(String.class).names())
+            || saved.slots().stream().anyMatch(it -> !it.events().isEmpty());
+    this.savedAnswers =
+        new AnswerSchema(saved.resultNames(), hasEvents ? saved.eventNames() : Set.of());
+    this.ownAnswers = new AnswerSchema(ownResults, ownEvents);
     this.events = Pair.of(saved.eventNames(), ownEvents);
   }
 
@@ -68,53 +73,26 @@ final class AnswerCheck {
     return results.computeIfAbsent(
         request,
         it ->
-            namesIn(saved.resultNames(), it)
-                .flatMap(one -> namesIn(ownResults, it).map(own -> Pair.of(one, own))));
+            savedAnswers.resultOf(it).isEmpty() || ownAnswers.resultOf(it).isEmpty()
+                ? Optional.empty()
+                : Optional.of(Pair.of(savedAnswers.resultOf(it), ownAnswers.resultOf(it))));
   }
 
-  private static Optional<Set<String>> namesIn(Map<String, Set<String>> names, String request) {
-    return Optional.ofNullable(names.getOrDefault(request, names.get(ALL_REQUESTS)));
-  }
-
-  /** Checks the types of the results of the requests that both releases have. */
-  void checkResultTypes(Predicate<String> isInBoth) throws Objection {
-    Set<String> requests = new TreeSet<>(saved.resultNames().keySet());
-    requests.addAll(ownResults.keySet());
-    for (String request : requests) {
-      if (request.equals(ALL_REQUESTS)) {
-        check(resultOf(request), "the results", "keep the type of the results");
-      } else if (isInBoth.test(request)) {
-        check(
-            resultOf(request),
-            "the result of " + request,
-            "keep " + request + " as it was, and add a request with the new result");
+  /** Checks the types of the events, and of the results of the requests that both releases have. */
+  void checkTypes(Predicate<String> isInBoth) throws Objection {
+    for (AnswerSchema.Change change : savedAnswers.changesIn(ownAnswers, isInBoth)) {
+      AnswerTypes.Mistake mistake = AnswerTypes.mistake(change, unfilled).orElse(null);
+      if (mistake != null) {
+        throw Objection.of(mistake.problem(), mistake.remedy(), null);
       }
+      new AnswerTypes(change.earlier(), change.later())
+          .newForClients()
+          .ifPresent(
+              it ->
+                  doubts.add(
+                      "in %s, an earlier client %s; deploy the clients before the members"
+                          .formatted(change.subject(), it)));
     }
-  }
-
-  /** An application that has published nothing has the default type, and may choose another. */
-  void checkEventType() throws Objection {
-    boolean isDefault = saved.eventNames().equals(CborCodec.of(String.class).names());
-    if (!isDefault || saved.slots().stream().anyMatch(it -> !it.events().isEmpty())) {
-      check(Optional.of(events), "the events", "keep the type of the events");
-    }
-  }
-
-  private void check(Optional<Pair> pair, String subject, String otherwise) throws Objection {
-    AnswerTypes.Mistake mistake = pair.flatMap(it -> it.types.mistake(unfilled)).orElse(null);
-    if (mistake != null) {
-      throw Objection.of(
-          "a client and a member of different releases would disagree on %s: this release cannot read %s"
-              .formatted(subject, mistake.what()),
-          mistake.repair().map(it -> it + ". Or else ").orElse("") + otherwise,
-          null);
-    }
-    pair.flatMap(it -> it.types.newForClients())
-        .ifPresent(
-            it ->
-                doubts.add(
-                    "in %s, an earlier client %s; deploy the clients before the members"
-                        .formatted(subject, it)));
   }
 
   /** Returns the changes of types that are safe only once all clients have them. */

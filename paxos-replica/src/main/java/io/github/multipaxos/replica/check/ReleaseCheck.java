@@ -119,8 +119,7 @@ final class ReleaseCheck<S, C, R> {
     checkName();
     checkTypes();
     if (answers != null) {
-      answers.checkResultTypes(names::bothHaveRequest);
-      answers.checkEventType();
+      answers.checkTypes(names::bothHaveRequest);
       doubts.addAll(answers.doubts());
     }
     checkUniqueness();

@@ -21,6 +21,7 @@ import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.AnswerSchema;
 import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,11 @@ public class ServedMachine<S, C, R>
     this.typedResults = types.typedResults();
     this.timed = new TimedRequests(types.requests(), /* hasPool= */ types.tables() != null);
     parts.add(timed.times());
+    // A machine that publishes nothing has the default type of events, and may choose another.
+    boolean hasEvents = ReplicaAccess.get().eventTypeOf(machine) != String.class;
+    parts.add(
+        new AnswerSchema(
+            results.namesByStoredName(), hasEvents ? types.service().events().names() : Set.of()));
     if (machine instanceof TableMachine<S, C, R> own) {
       this.tables = new TableParts<>(own, types, this::ownDigest, timed);
       this.runner = tables.runner();

@@ -4,10 +4,12 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.wrapper.AnswerSchema;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Encodes and compares the results of a state machine. Thread-safe. */
 public interface Results {
@@ -23,6 +25,13 @@ public interface Results {
   /** Returns the names of each request's result; empty if the requests share one type. */
   default Map<Class<?>, Set<String>> namesByRequest() {
     return Map.of();
+  }
+
+  /** Returns the names of the results, as {@link AnswerSchema} has them. */
+  default Map<String, Set<String>> namesByStoredName() {
+    Map<String, Set<String>> names = new TreeMap<>();
+    namesByRequest().forEach((request, its) -> names.put(MachineTypes.storedNameOf(request), its));
+    return names.isEmpty() ? Map.of(AnswerSchema.ALL_REQUESTS, codec().names()) : names;
   }
 
   /** Describes the first difference of two replies to the same request. */

@@ -1,8 +1,10 @@
 package io.github.multipaxos.testkit.replay;
 
+import io.github.multipaxos.node.state.names.AnswerNames;
 import io.github.multipaxos.node.state.names.TypeGaps;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.node.state.names.TypeGraph.Composite;
+import io.github.multipaxos.wrapper.AnswerSchema;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** The type of a result or of the events, in a saved release and in the running code (rule RL7). */
 public final class AnswerTypes {
 
-  /** The name under which a value that is no record is stored. */
-  private static final String BARE = "Value";
-
   private static final String VARIANT = "$type";
   private static final String PAIRS = "$map";
 
@@ -27,12 +26,8 @@ public final class AnswerTypes {
   private final TypeGraph own;
   private final boolean isChanged;
 
-  /**
-   * Something in the saved type that the running code cannot read, or would misread.
-   *
-   * @param repair the change that closes the gap; empty if the whole value has another type
-   */
-  public record Mistake(String what, Optional<String> repair) {}
+  /** The words for something that the running code cannot read, or would misread. */
+  public record Mistake(String problem, String remedy) {}
 
   public AnswerTypes(Set<String> savedNames, Set<String> ownNames) {
     saved = new TypeGraph(savedNames);
@@ -45,12 +40,13 @@ public final class AnswerTypes {
    *
    * @param unfilled the uses that no row has any more, so that no answer with a row has them either
    */
-  public Optional<Mistake> mistake(Set<String> unfilled) {
-    return TypeGaps.between(saved, own).stream()
+  public static Optional<Mistake> mistake(AnswerSchema.Change change, Set<String> unfilled) {
+    return TypeGaps.between(new TypeGraph(change.earlier()), new TypeGraph(change.later())).stream()
         .filter(it -> it.kind() != TypeGaps.Kind.GIVEN_UP && it.kind() != TypeGaps.Kind.EMPTIED)
         .filter(it -> !unfilled.contains(it.use()))
         .findFirst()
-        .map(this::describe);
+        .map(it -> AnswerNames.Mistake.of(change, it))
+        .map(it -> new Mistake(it.problem(), it.remedy()));
   }
 
   /** Returns what the running code may send, and a saved client would misread or fail to read. */
@@ -63,28 +59,6 @@ public final class AnswerTypes {
       }
     }
     return Optional.empty();
-  }
-
-  private Mistake describe(TypeGaps.Gap gap) {
-    if (isBare(saved) != isBare(own)) {
-      return new Mistake("it, because it has another type", Optional.empty());
-    }
-    String bare = TypeGraph.use(BARE, "value");
-    return isBare(saved) && gap.what().contains(bare)
-        ? new Mistake(gap.what().replace(bare, "its value"), Optional.empty())
-        : new Mistake(gap.what(), Optional.of(forClients(gap.repair())));
-  }
-
-  /** A removal costs an answer no stored values, but misleads the clients that still read it. */
-  private static String forClients(String repair) {
-    return repair.replaceFirst(
-        "; if it is obsolete, (put @RemovedComponents\\S* on [^ ,]*).*",
-        "; only once no client reads it, $1");
-  }
-
-  private static boolean isBare(TypeGraph types) {
-    Composite root = types.type(types.root());
-    return root != null && root.parts.keySet().equals(Set.of(BARE));
   }
 
   /**

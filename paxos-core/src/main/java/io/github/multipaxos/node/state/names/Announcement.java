@@ -24,14 +24,23 @@ import java.util.TreeSet;
  *     ones until the announcement is applied
  * @param names empty if the codec announces none
  * @param state the {@link StateNames}; empty below level 7
+ * @param answers the {@link AnswerNames}; empty below level 15
  */
 public record Announcement(
-    long fenceSlot, long lastSequence, Set<String> names, Set<String> state) {
+    long fenceSlot, long lastSequence, Set<String> names, Set<String> state, Set<String> answers) {
 
   private static final byte FORMAT = 1;
 
   /** Has the names of the state, with their total length, before those of the commands. */
   private static final byte WITH_STATE = 2;
+
+  /** Also has those of the answers, after those of the state. A note has the numbers between. */
+  private static final byte WITH_ANSWERS = 5;
+
+  /** Creates an announcement that says nothing of results and events. */
+  public Announcement(long fenceSlot, long lastSequence, Set<String> names, Set<String> state) {
+    this(fenceSlot, lastSequence, names, state, Set.of());
+  }
 
   /** Creates an announcement that says nothing of the state. */
   public Announcement(long fenceSlot, long lastSequence, Set<String> names) {
@@ -49,32 +58,44 @@ public record Announcement(
   }
 
   public byte[] encode() {
+    byte format = answers.isEmpty() ? (state.isEmpty() ? FORMAT : WITH_STATE) : WITH_ANSWERS;
     byte[] texts = encode(names);
     byte[] ofState = encode(state);
-    int stateBytes = state.isEmpty() ? 0 : Integer.BYTES + ofState.length;
+    byte[] ofAnswers = encode(answers);
+    int stateBytes = format == FORMAT ? 0 : Integer.BYTES + ofState.length;
+    int answerBytes = format == WITH_ANSWERS ? Integer.BYTES + ofAnswers.length : 0;
     ByteBuffer out =
-        ByteBuffer.allocate(1 + 2 * Long.BYTES + stateBytes + texts.length)
-            .put(state.isEmpty() ? FORMAT : WITH_STATE)
+        ByteBuffer.allocate(1 + 2 * Long.BYTES + stateBytes + answerBytes + texts.length)
+            .put(format)
             .putLong(fenceSlot)
             .putLong(lastSequence);
-    if (!state.isEmpty()) {
+    if (stateBytes > 0) {
       out.putInt(ofState.length).put(ofState);
+    }
+    if (answerBytes > 0) {
+      out.putInt(ofAnswers.length).put(ofAnswers);
     }
     return out.put(texts).array();
   }
 
   public static Announcement decode(ByteBuffer in) {
     byte format = in.get();
-    if (format != FORMAT && format != WITH_STATE) {
+    if (format != FORMAT && format != WITH_STATE && format != WITH_ANSWERS) {
       throw new IllegalArgumentException(
           "an announcement of names has format " + format + "; run the release that wrote it");
     }
     long fenceSlot = in.getLong();
     long lastSequence = in.getLong();
-    int stateBytes = format == WITH_STATE ? in.getInt() : 0;
-    Set<String> state = decodeNames(in.slice(in.position(), stateBytes));
-    return new Announcement(
-        fenceSlot, lastSequence, decodeNames(in.position(in.position() + stateBytes)), state);
+    Set<String> state = format == FORMAT ? Set.of() : decodeWithLength(in);
+    Set<String> answers = format == WITH_ANSWERS ? decodeWithLength(in) : Set.of();
+    return new Announcement(fenceSlot, lastSequence, decodeNames(in), state, answers);
+  }
+
+  private static Set<String> decodeWithLength(ByteBuffer in) {
+    int bytes = in.getInt();
+    Set<String> names = decodeNames(in.slice(in.position(), bytes));
+    in.position(in.position() + bytes);
+    return names;
   }
 
   /** Writes names with their total length, for {@link #read}. */

@@ -40,13 +40,15 @@ public final class MemberNames {
   /**
    * What is known of one member.
    *
+   * @param answers its {@link AnswerNames}, which are never presumed
    * @param announced its latest announcement; {@link Place#FIRST} if the names are presumed
    * @param fenceSlot the slot since which all its commands are dropped; 0 if they are not
    * @param dropped its commands up to here are dropped for good, because it proposes them again
    */
-  private record Entry(ReleaseNames release, Place announced, long fenceSlot, Place dropped) {
+  private record Entry(
+      ReleaseNames release, Set<String> answers, Place announced, long fenceSlot, Place dropped) {
     static Entry presumed(ReleaseNames release) {
-      return new Entry(release, Place.FIRST, 0, Place.FIRST);
+      return new Entry(release, Set.of(), Place.FIRST, 0, Place.FIRST);
     }
 
     Set<String> names() {
@@ -54,7 +56,7 @@ public final class MemberNames {
     }
 
     Entry fenced(long slot, Place through) {
-      return new Entry(release, announced, slot, dropped.max(through));
+      return new Entry(release, answers, announced, slot, dropped.max(through));
     }
   }
 
@@ -78,6 +80,17 @@ public final class MemberNames {
   public ReleaseNames releaseOf(NodeId member) {
     Entry entry = entries.get(member);
     return entry == null ? ReleaseNames.NONE : entry.release;
+  }
+
+  /** Returns the names of a member's results and events; empty if it has announced none. */
+  public Set<String> answersOf(NodeId member) {
+    Entry entry = entries.get(member);
+    return entry == null ? Set.of() : entry.answers;
+  }
+
+  /** Returns whether a member has lately announced these names of results and events. */
+  boolean hasHadAnswers(Set<String> answers) {
+    return history.hasAnswers(answers);
   }
 
   /** Returns a new map of all that is known of the members. */
@@ -174,7 +187,7 @@ public final class MemberNames {
                 }
               });
     }
-    Entry after = new Entry(release, place, before.fenceSlot, before.dropped);
+    Entry after = new Entry(release, said.answers(), place, before.fenceSlot, before.dropped);
     boolean isLifted = before.fenceSlot > 0 && said.fenceSlot() == before.fenceSlot;
     next.put(
         id.origin(),
@@ -182,10 +195,11 @@ public final class MemberNames {
     if (isNarrowedBy(said.names())) {
       next.replaceAll((node, it) -> it.names().isEmpty() ? it : it.fenced(slot, Place.FIRST));
     }
-    return with(next, members);
+    return with(next, history.withAnswers(said.answers()), members);
   }
 
-  private MemberNames with(SortedMap<NodeId, Entry> next, ClusterConfiguration members) {
+  private static MemberNames with(
+      SortedMap<NodeId, Entry> next, ReleaseHistory history, ClusterConfiguration members) {
     return new MemberNames(
         next,
         LevelRules.of(members.versions()).hasStateChecks()
@@ -205,7 +219,7 @@ public final class MemberNames {
   public MemberNames within(ClusterConfiguration members) {
     SortedMap<NodeId, Entry> next = new TreeMap<>(entries);
     boolean isChanged = next.keySet().retainAll(members.members().keySet());
-    return isChanged || (!next.isEmpty() && !hasHistory()) ? with(next, members) : this;
+    return isChanged || (!next.isEmpty() && !hasHistory()) ? with(next, history, members) : this;
   }
 
   public void writeTo(DataOutputStream out) throws IOException {
@@ -229,6 +243,7 @@ public final class MemberNames {
           NodeId.of(in.readInt()),
           new Entry(
               new ReleaseNames(Announcement.read(in), Set.of()),
+              Set.of(),
               new Place(in.readLong(), in.readLong()),
               in.readLong(),
               new Place(in.readLong(), in.readLong())));
@@ -255,8 +270,34 @@ public final class MemberNames {
     for (var member : entries.entrySet()) {
       Entry it = member.getValue();
       ReleaseNames release = new ReleaseNames(it.names(), Announcement.read(in));
-      next.put(member.getKey(), new Entry(release, it.announced, it.fenceSlot, it.dropped));
+      next.put(
+          member.getKey(), new Entry(release, it.answers, it.announced, it.fenceSlot, it.dropped));
     }
     return new MemberNames(next, ReleaseHistory.readFrom(in));
+  }
+
+  /** Writes what level 15 has added. */
+  public void writeAnswers(DataOutputStream out) throws IOException {
+    for (Entry entry : entries.values()) {
+      Announcement.write(entry.answers, out);
+    }
+    history.writeAnswers(out);
+  }
+
+  /** Returns these names with what {@link #writeAnswers} has written. */
+  public MemberNames readAnswers(DataInputStream in) throws IOException {
+    SortedMap<NodeId, Entry> next = new TreeMap<>();
+    for (var member : entries.entrySet()) {
+      Entry it = member.getValue();
+      Set<String> answers = Announcement.read(in);
+      next.put(
+          member.getKey(), new Entry(it.release, answers, it.announced, it.fenceSlot, it.dropped));
+    }
+    return new MemberNames(next, history.readAnswers(in));
+  }
+
+  /** Returns whether there is anything for {@link #writeAnswers}. */
+  public boolean hasAnswers() {
+    return !history.answers().isEmpty();
   }
 }

@@ -17,10 +17,11 @@ import java.util.stream.Collectors;
  * The last releases that members have announced, from level 7 on (rule C7). Immutable.
  *
  * @param releases the oldest first
+ * @param answers the fingerprints of the last {@link AnswerNames}, the oldest first
  */
-record ReleaseHistory(List<Known> releases) {
+record ReleaseHistory(List<Known> releases, List<Long> answers) {
 
-  static final ReleaseHistory NONE = new ReleaseHistory(List.of());
+  static final ReleaseHistory NONE = new ReleaseHistory(List.of(), List.of());
 
   private static final int MAX_RELEASES = 16;
 
@@ -68,8 +69,42 @@ record ReleaseHistory(List<Known> releases) {
       }
     }
     next.addAll(current);
-    return new ReleaseHistory(
-        List.copyOf(next.subList(Math.max(0, next.size() - MAX_RELEASES), next.size())));
+    return new ReleaseHistory(lastOf(next), answers);
+  }
+
+  private static <T> List<T> lastOf(List<T> all) {
+    return List.copyOf(all.subList(Math.max(0, all.size() - MAX_RELEASES), all.size()));
+  }
+
+  boolean hasAnswers(Set<String> names) {
+    return answers.contains(fingerprint(names));
+  }
+
+  /** Returns the history once a member has announced these names of results and events. */
+  ReleaseHistory withAnswers(Set<String> names) {
+    if (names.isEmpty()) {
+      return this;
+    }
+    Long announced = fingerprint(names);
+    List<Long> next = new ArrayList<>(answers);
+    next.remove(announced);
+    next.add(announced);
+    return new ReleaseHistory(releases, lastOf(next));
+  }
+
+  void writeAnswers(DataOutputStream out) throws IOException {
+    out.writeInt(answers.size());
+    for (long it : answers) {
+      out.writeLong(it);
+    }
+  }
+
+  ReleaseHistory readAnswers(DataInputStream in) throws IOException {
+    List<Long> read = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      read.add(in.readLong());
+    }
+    return new ReleaseHistory(releases, List.copyOf(read));
   }
 
   void writeTo(DataOutputStream out) throws IOException {
@@ -86,6 +121,6 @@ record ReleaseHistory(List<Known> releases) {
     for (int left = in.readInt(); left > 0; left--) {
       releases.add(new Known(in.readLong(), in.readLong(), in.readBoolean()));
     }
-    return new ReleaseHistory(List.copyOf(releases));
+    return new ReleaseHistory(List.copyOf(releases), List.of());
   }
 }

@@ -4,9 +4,11 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.state.names.TypeGaps.Gap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -25,6 +27,9 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
       "Then run 'paxos snapshot' twice on every member, with a command in between, which also clears"
           + " the log that a new member would fetch. After that, deploy this release again";
 
+  static final String DATA_IS_INTACT =
+      ". The data is intact: start this node with the previous release, or with a repaired one";
+
   /**
    * Returns why a node must not announce this release, if it would keep the members from writing
    * what they write now (rule C7).
@@ -33,13 +38,14 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
    */
   public Optional<String> refusal(
       NodeId self, MemberNames known, ClusterConfiguration members, boolean converts) {
-    Check check = new Check(this, self, known, members);
+    Check check = new Check(self, known, members);
     // A command that is in the log fails in the replay, but a state may lose a part unnoticed.
     boolean isAlone = Set.of(self).containsAll(known.all().keySet());
     Optional<String> ofCommands =
         isAlone
             ? Optional.empty()
             : check.of(
+                this,
                 "commands",
                 ReleaseNames::commands,
                 (writer, reader) -> TypeGaps.between(new TypeGraph(writer), new TypeGraph(reader)));
@@ -57,7 +63,7 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
       if (!member.getKey().equals(self)) {
         List<Gap> gaps = new ChangedQueries(member.getValue(), commands).misread();
         if (!gaps.isEmpty()) {
-          return Optional.of(Check.text("commands", member.getKey(), gaps));
+          return Check.problems(gaps).map(it -> Check.text("commands", member.getKey(), it));
         }
       }
     }
@@ -69,8 +75,8 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
       NodeId self, MemberNames known, ClusterConfiguration members, boolean converts) {
     return mayConvert(converts)
         ? Optional.empty()
-        : new Check(this, self, known, members)
-            .of("state", ReleaseNames::state, StateNames::gaps)
+        : new Check(self, known, members)
+            .of(this, "state", ReleaseNames::state, StateNames::gaps)
             .map(this::withAdviceOnRestore);
   }
 
@@ -112,8 +118,9 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
     if (mayConvert(converts) || !StateNames.isHashed(state)) {
       return Optional.empty();
     }
-    return new Check(this, self, known, members)
+    return new Check(self, known, members)
         .of(
+            this,
             "state",
             ReleaseNames::state,
             (writer, reader) ->
@@ -146,54 +153,74 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
   /** Returns why this release must not apply the commands of one with other names (rule C7). */
   public Optional<String> misreading(NodeId origin, Set<String> written) {
     List<Gap> gaps = misread(TypeGaps.between(new TypeGraph(written), new TypeGraph(commands)));
-    return gaps.isEmpty() ? Optional.empty() : Optional.of(Check.text("commands", origin, gaps));
+    return Check.problems(gaps).map(it -> Check.text("commands", origin, it));
   }
 
-  private record Check(
-      ReleaseNames release, NodeId self, MemberNames known, ClusterConfiguration members) {
+  /** The check of a release, for one set of names at a time. */
+  record Check(NodeId self, MemberNames known, ClusterConfiguration members) {
 
-    Optional<String> of(
+    private Optional<String> of(
+        ReleaseNames release,
         String subject,
         Function<ReleaseNames, Set<String>> part,
         BiFunction<Set<String>, Set<String>, List<Gap>> gaps) {
       Set<String> own = part.apply(release);
-      SortedMap<NodeId, ReleaseNames> all = known.releases();
-      all.values().removeIf(it -> part.apply(it).isEmpty());
+      if (own.isEmpty()) {
+        return Optional.empty();
+      }
+      SortedMap<NodeId, Set<String>> all = new TreeMap<>();
+      known.releases().forEach((member, its) -> all.put(member, part.apply(its)));
+      all.values().removeIf(Set::isEmpty);
+      return of(own, all, known.hasHad(release), (from, to) -> problems(gaps.apply(from, to)))
+          .map(it -> text(subject, it.getKey(), it.getValue()));
+    }
+
+    /**
+     * Returns a member and the problem with its names, if the release is refused.
+     *
+     * @param all the members that have such names
+     * @param hasHad whether the cluster has had this release
+     * @param problem says what keeps the second of two releases from following the first
+     */
+    <T> Optional<Map.Entry<NodeId, String>> of(
+        T own,
+        SortedMap<NodeId, T> all,
+        boolean hasHad,
+        BiFunction<T, T, Optional<String>> problem) {
       boolean isNewcomer = !all.containsKey(self) || !known.hasSpoken(self);
       long peers =
           members.members().entrySet().stream()
               .filter(it -> !it.getKey().equals(self) && !it.getValue().isWitness())
               .count();
-      if (own.isEmpty() || (isNewcomer && 2L * all.size() <= peers)) {
+      if (isNewcomer && 2L * all.size() <= peers) {
         return Optional.empty(); // the first to speak may be the odd one
       }
       // An earlier release looks like one with a removal. Only the history tells them apart.
-      boolean mayBeEarlier = isNewcomer || known.hasHad(release);
-      Optional<String> refusal = Optional.empty();
+      boolean mayBeEarlier = isNewcomer || hasHad;
+      Optional<Map.Entry<NodeId, String>> refusal = Optional.empty();
       for (var member : all.entrySet()) {
-        Set<String> other = part.apply(member.getValue());
-        List<Gap> mistakes = gaps.apply(other, own).stream().filter(Gap::isMistake).toList();
+        Optional<String> found = problem.apply(member.getValue(), own);
         // What is written suits every member, so it is enough to read all of one.
-        if (mistakes.isEmpty()
-            || (mayBeEarlier && gaps.apply(own, other).stream().noneMatch(Gap::isMistake))) {
+        if (found.isEmpty() || (mayBeEarlier && problem.apply(own, member.getValue()).isEmpty())) {
           return Optional.empty();
         }
-        refusal = refusal.or(() -> Optional.of(text(subject, member.getKey(), mistakes)));
+        refusal = refusal.or(() -> found.map(it -> Map.entry(member.getKey(), it)));
       }
       return refusal;
     }
 
-    private static String text(String subject, NodeId member, List<Gap> mistakes) {
-      List<String> problems =
-          mistakes.stream().map(it -> it.what() + ": " + it.repair()).distinct().limit(5).toList();
-      return "this release of the application cannot read the "
-          + subject
-          + " of the release that member "
-          + member
-          + " has announced. It cannot read "
-          + String.join(". It cannot read ", problems)
-          + ". The data is intact: start this node with the previous release, or with a repaired"
-          + " one";
+    private static Optional<String> problems(List<Gap> gaps) {
+      return gaps.stream()
+          .filter(Gap::isMistake)
+          .map(it -> ". It cannot read " + it.what() + ": " + it.repair())
+          .distinct()
+          .limit(5)
+          .reduce(String::concat);
+    }
+
+    private static String text(String subject, NodeId member, String problems) {
+      return "this release of the application cannot read the %s of the release that member %s has announced%s%s"
+          .formatted(subject, member, problems, DATA_IS_INTACT);
     }
   }
 }

@@ -90,6 +90,9 @@ public final class TypeGaps {
   private final Set<List<String>> compared = new HashSet<>();
   private final List<Gap> gaps = new ArrayList<>();
 
+  /** Whether the reader may take fewer values than the writer has. */
+  private boolean mayNarrow;
+
   private TypeGaps(TypeGraph writer, TypeGraph reader, boolean haveOneDigest) {
     this.writer = writer;
     this.reader = reader;
@@ -107,6 +110,17 @@ public final class TypeGaps {
     TypeGaps search = new TypeGaps(writer, reader, haveOneDigest);
     search.gaps.addAll(OrderGaps.between(writer, reader));
     search.compare(writer.root(), reader.root(), writer.root(), NEW_COMPONENT);
+    return search.gaps;
+  }
+
+  /**
+   * Returns the gaps in a result or an event that concern the clients of the earlier release. They
+   * lose nothing if the later one has fewer types, constants or nulls, or requires a component.
+   */
+  static List<Gap> ofAnswer(TypeGraph earlier, TypeGraph later) {
+    TypeGaps search = new TypeGaps(earlier, later, /* haveOneDigest= */ false);
+    search.mayNarrow = true;
+    search.compare(earlier.root(), later.root(), earlier.root(), NEW_COMPONENT);
     return search.gaps;
   }
 
@@ -153,7 +167,7 @@ public final class TypeGaps {
     Composite from = writer.type(written);
     Composite to = reader.type(read);
     if (from == null || to == null || !from.kind.equals(to.kind)) {
-      if (!reads(read, written, from)) {
+      if (!reads(read, written, from) && !(mayNarrow && reads(written, read, to))) {
         boolean readsSome = NARROWINGS.contains(List.of(written, read));
         gaps.add(
             new Gap(
@@ -246,7 +260,9 @@ public final class TypeGaps {
           .noneMatch(it -> it.use.equals(place) && it.isMistake())) {
         compareForm(from, to, name, place);
       }
-    } else if (!name.startsWith(TypeGraph.SENT) && !name.startsWith(MigrationName.STEP)) {
+    } else if ((isRecord || !mayNarrow)
+        && !name.startsWith(TypeGraph.SENT)
+        && !name.startsWith(MigrationName.STEP)) {
       // The library reads those two for any table.
       boolean isOptional = isRecord && !from.required.contains(name);
       Kind unknown = isOptional ? Kind.NEW_OPTIONAL : Kind.UNREADABLE;
@@ -352,7 +368,10 @@ public final class TypeGaps {
   private void comparePart(
       Composite from, Composite to, String name, String label, String place, String repair) {
     String read = to.parts.getOrDefault(name, ANY);
-    if (from.nullable.contains(name) && !to.nullable.contains(name) && !read.equals(ANY)) {
+    if (!mayNarrow
+        && from.nullable.contains(name)
+        && !to.nullable.contains(name)
+        && !read.equals(ANY)) {
       gaps.add(new Gap(Kind.UNREADABLE, place, "null in " + place, "keep its @Nullable"));
     }
     if (from.nullableInRow.contains(name)
@@ -374,7 +393,7 @@ public final class TypeGaps {
   }
 
   private void compareRequired(Composite from, Composite to, String name) {
-    if (!from.required.contains(name)) {
+    if (!mayNarrow && !from.required.contains(name)) {
       boolean isWritten = !from.parts.getOrDefault(name, ANY).equals(ANY);
       boolean mayBeFilled = isWritten && from.storesEveryValueOf(name);
       boolean isFilled = mayBeFilled && isCleanUp;
