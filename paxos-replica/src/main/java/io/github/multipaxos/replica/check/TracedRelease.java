@@ -40,7 +40,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -251,14 +250,7 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
 
   /** Returns the names of the results, as {@link SavedDetails} has them. */
   Map<String, Set<String>> resultNames() {
-    Map<String, Set<String>> names = new TreeMap<>();
-    types
-        .results()
-        .namesByRequest()
-        .forEach((request, its) -> names.put(MachineTypes.storedNameOf(request), its));
-    return names.isEmpty()
-        ? Map.of(SavedDetails.ALL_REQUESTS, types.results().codec().names())
-        : names;
+    return types.results().namesByStoredName();
   }
 
   Set<String> eventNames() {

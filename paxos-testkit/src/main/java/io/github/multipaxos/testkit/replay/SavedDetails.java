@@ -20,8 +20,7 @@ import java.util.TreeSet;
 /**
  * The part of a saved release that format 2 has added (rule RL7).
  *
- * @param resultNames the names of the result of each request by its stored name, or under {@link
- *     #ALL_REQUESTS} if the requests share their type of result
+ * @param resultNames the names of the result of each request, as {@code AnswerSchema} has them
  * @param slots one for each slot, from slot 1 on
  * @param indexes one for each index that is unique at the end
  */
@@ -30,8 +29,6 @@ public record SavedDetails(
     Set<String> eventNames,
     List<Answers> slots,
     List<IndexSample> indexes) {
-
-  public static final String ALL_REQUESTS = "";
 
   /** What clients get from one slot: an outcome for each command, and the events. */
   public record Answers(List<Outcome> outcomes, List<Event> events) {}
