@@ -522,11 +522,6 @@ public final class Replica<S, C, R> implements AutoCloseable {
   public <V> Registration deliver(
       Function<? super S, ? extends Table<Long, V>> outbox, Delivery<V> consumer) {
     Outbox.Source source = sourceOf(outbox);
-    if (!source.isDeclared()) {
-      throw new IllegalArgumentException(
-          source.name()
-              + " is no outbox; call declareOutbox(…) in the constructor of the state machine");
-    }
     return deliver(
         outbox, lastKey -> (C) new Removal(source.storedName(), lastKey), consumer, 1000);
   }
@@ -542,7 +537,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
    *
    * @param sent creates the command that removes all rows up to and including a key. It is proposed
    *     without a session, after one batch or several
-   * @throws IllegalArgumentException if {@code outbox} does not return a component of the state
+   * @throws IllegalArgumentException if {@code outbox} does not return a declared outbox
    * @throws IllegalStateException if the table has a consumer on this replica already
    */
   public <V> Registration deliver(

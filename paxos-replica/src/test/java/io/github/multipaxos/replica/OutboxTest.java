@@ -232,7 +232,7 @@ class OutboxTest {
     CompletableFuture<List<NodeWarning>> first = new CompletableFuture<>();
     var outbox =
         new Outbox<Integer>(
-            new Outbox.Source("State.mails", "mails", true, () -> 1, new HashSet<>()),
+            new Outbox.Source("State.mails", "mails", () -> 1, new HashSet<>()),
             new Outbox.Node<>(
                 () -> all,
                 () -> read,
@@ -324,7 +324,7 @@ class OutboxTest {
     Grant grant = new Term(new CompletableFuture<>());
 
     new Outbox<Integer>(
-            new Outbox.Source("State.mails", "mails", true, confirmedSlot::get, hashListeners),
+            new Outbox.Source("State.mails", "mails", confirmedSlot::get, hashListeners),
             new Outbox.Node<>(
                 () -> later.headMap(later.lastKey()),
                 reader,
@@ -402,28 +402,12 @@ class OutboxTest {
   }
 
   @Test
-  void aTableThatIsNotDeclaredWarnsAndKeepsARowBelowItsBatch() {
-    for (int id : List.of(3, 2, 1)) {
-      restart(id, new Office(false, NEVER));
-    }
-    cluster.propose(new Add(0, 1));
+  void aTableThatIsNotDeclaredIsRefusedAlsoWithACommandOfTheApplication() {
+    restart(3, new Office(false, NEVER));
 
-    Registration delivery =
-        replica(1)
-            .deliver(
-                State::mails,
-                Sent::new,
-                (batch, grant) -> {
-                  receiver.deliver(batch, grant);
-                  if (receiver.batches.size() == 1) {
-                    cluster.propose(new Late(batch.firstKey() - 1));
-                  }
-                });
-
-    awaitEmpty(1);
-    assertThat(receiver.batches.get(1).values()).containsExactly(-1, 0);
-    assertThat(cluster.warnings(1)).singleElement().asString().contains("declareOutbox");
-    delivery.close();
+    assertThatThrownBy(() -> replica(3).deliver(State::mails, Sent::new, receiver))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("State.mails", "declareOutbox");
   }
 
   /** A sole member cannot hand the leadership over. */
@@ -445,10 +429,9 @@ class OutboxTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void rowsThatNoMajorityConfirmsCauseAWarningAfterAMinute(boolean isDeclared) {
-    try (var driven = new DrivenReplicas(3, () -> new Office(isDeclared, NEVER))) {
+  @Test
+  void rowsThatNoMajorityConfirmsCauseAWarningAfterAMinute() {
+    try (var driven = new DrivenReplicas(3, () -> new Office(true, NEVER))) {
       driven.rest();
       List.of(2, 3).forEach(id -> driven.process(id).holdStateMachine(true));
       driven.propose(1, new Add(0, 3));
@@ -485,7 +468,7 @@ class OutboxTest {
     Grant term = new Term(new CompletableFuture<>());
     var outbox =
         new Outbox<Integer>(
-            new Outbox.Source("State.mails", "mails", true, () -> 1, new HashSet<>()),
+            new Outbox.Source("State.mails", "mails", () -> 1, new HashSet<>()),
             new Outbox.Node<>(
                 () -> all,
                 () -> {
@@ -701,7 +684,7 @@ class OutboxTest {
         };
     var outbox =
         new Outbox<byte[]>(
-            new Outbox.Source("all", "all", true, () -> 1, new HashSet<>()),
+            new Outbox.Source("all", "all", () -> 1, new HashSet<>()),
             new Outbox.Node<>(
                 () -> all,
                 () -> CompletableFuture.completedFuture(new Outbox.Version<>(all, 1)),

@@ -57,20 +57,6 @@ class LoggedWarningsTest {
   }
 
   @Test
-  void includeAnOutboxThatIsNotDeclared() throws IOException {
-    try (CapturedLog log = CapturedLog.begin();
-        var post = Replica.start(new Post(), 1, Loopback.members(1).toString(), data)) {
-      post.deliver(State::letters, key -> key, (rows, grant) -> {}).close();
-
-      assertThat(log.take())
-          .filteredOn(it -> it.startsWith("WARN UNSAFE_STATE"))
-          .singleElement()
-          .asString()
-          .contains("declareOutbox()");
-    }
-  }
-
-  @Test
   void anIdThatIsAppendedToTheMemberListIsReported() throws IOException {
     String first = Loopback.members(1).toString();
     try (CapturedLog log = CapturedLog.begin()) {

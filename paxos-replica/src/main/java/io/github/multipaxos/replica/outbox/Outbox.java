@@ -12,9 +12,8 @@ import io.github.multipaxos.table.store.StoredBytes;
 import io.github.multipaxos.task.Stall;
 import io.github.multipaxos.task.SteppedTask;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -56,14 +55,12 @@ public final class Outbox<V> implements SteppedTask {
   /**
    * What the state machine knows about the table.
    *
-   * @param isDeclared whether its keys are known to rise
    * @param confirmedSlot the last slot at which a majority of the replicas had the same state
    * @param hashListeners are called with each slot that will be compared, while its state is live
    */
   public record Source(
       String name,
       String storedName,
-      boolean isDeclared,
       LongSupplier confirmedSlot,
       Set<LongConsumer> hashListeners) {}
 
@@ -253,21 +250,10 @@ public final class Outbox<V> implements SteppedTask {
         return rest(POLL_NANOS);
       } else if (Thread.interrupted()) {
         throw new InterruptedException("the consumer has returned with its thread interrupted");
-      } else if (!source.isDeclared) {
-        return read(now -> removeUndeclared(batch, now));
       }
       deliveredKey = batch.lastKey();
       ahead += 1 + (StoredBytes.sizeOf(batch) - 1) / BATCH_BYTES;
       return succeed(0);
-    }
-
-    private Next removeUndeclared(Table<Long, V> batch, Version<V> now) {
-      if (now.rows.headMap(batch.lastKey(), true).size() > batch.size()) {
-        // The command would remove a row that the consumer has not got.
-        versions.forgetThrough(now.slot);
-        return rest(POLL_NANOS);
-      }
-      return await(beginRemoval(batch.lastKey()), () -> succeed(0));
     }
 
     /** Keeps one removal under way while any delivered row is left. A failure repeats only that. */
@@ -368,18 +354,15 @@ public final class Outbox<V> implements SteppedTask {
   }
 
   /**
-   * Returns why rows wait or could be lost. Called by any thread.
+   * Returns why rows wait. Called by any thread.
    *
-   * @param isDue whether this replica leads, and the table is a declared outbox with rows
+   * @param isDue whether this replica leads, and the table has rows
    */
-  List<NodeWarning> warnings(boolean leads, boolean isDue) {
-    List<NodeWarning> all = new ArrayList<>();
+  Optional<NodeWarning> warning(boolean leads, boolean isDue) {
     Wait current = call;
-    // Only the task sees the rows of a table that is not declared.
-    boolean hasRows = source.isDeclared ? isDue : waitingRows > 0;
     // A leader that replays its log passes old removals, which empty the table and are no progress.
     boolean mayHaveRows = leads && !isInTerm && stall.isWaiting();
-    boolean isLate = stall.hasLasted(hasRows || mayHaveRows);
+    boolean isLate = stall.hasLasted(isDue || mayHaveRows);
     // Rows wait before the call begins, so a call that took most of their minute is the cause.
     long patience = isLate ? HANGS_AFTER.toNanos() / 2 : HANGS_AFTER.toNanos();
     String why =
@@ -387,26 +370,17 @@ public final class Outbox<V> implements SteppedTask {
     if (isLate && why == null) {
       why = isUnconfirmed ? UNCONFIRMED : SLOW;
     }
-    if (why != null) {
-      all.add(
-          NodeWarning.of(
-              NodeWarning.DELIVERY_FAILED,
-              "the outbox "
-                  + name()
-                  + " keeps "
-                  + (waitingRows > 0 ? waitingRows : "its")
-                  + " rows, because "
-                  + why));
+    if (why == null) {
+      return Optional.empty();
     }
-    if (!source.isDeclared) {
-      all.add(
-          NodeWarning.of(
-              NodeWarning.UNSAFE_STATE,
-              "nothing keeps a command from putting a row below a delivered key of "
-                  + name()
-                  + ", where it would be lost; call declareOutbox() in the constructor of the"
-                  + " state machine"));
-    }
-    return all;
+    return Optional.of(
+        NodeWarning.of(
+            NodeWarning.DELIVERY_FAILED,
+            "the outbox "
+                + name()
+                + " keeps "
+                + (waitingRows > 0 ? waitingRows : "its")
+                + " rows, because "
+                + why));
   }
 }

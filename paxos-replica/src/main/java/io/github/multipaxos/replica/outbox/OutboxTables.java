@@ -22,15 +22,16 @@ public final class OutboxTables<S> {
     this.store = store;
   }
 
-  /** Describes the table of the state that a function returns. Called by any thread. */
+  /** Describes the declared outbox that a function returns. Called by any thread. */
   public Outbox.Source find(Function<? super S, ?> accessor) {
     Object table = accessor.apply(store.state());
+    String place = placeOf(table);
+    if (!store.isOutbox(table)) {
+      throw new IllegalArgumentException(
+          place + " is no outbox; call declareOutbox(…) in the constructor of the state machine");
+    }
     return new Outbox.Source(
-        placeOf(table),
-        store.nameOf(table).orElseThrow(),
-        store.isOutbox(table),
-        confirmedSlot::get,
-        hashListeners);
+        place, store.nameOf(table).orElseThrow(), confirmedSlot::get, hashListeners);
   }
 
   @SuppressWarnings("ReferenceEquality") // empty components are equal

@@ -3,8 +3,6 @@ package io.github.multipaxos.replica.outbox;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
-import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.replica.Replica;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -22,10 +20,6 @@ public final class Outboxes {
               + " has a consumer already, and each would miss the rows of the other; give each"
               + " consumer a table of its own");
     }
-    // The node leaves UNSAFE_STATE to the code that finds it.
-    outbox
-        .warnings(/* leads= */ false, /* isDue= */ false)
-        .forEach(it -> AsyncLogger.of(Replica.class).warn("{}", it));
     Registration task = node.whileLeading(outbox);
     return () -> {
       task.close();
@@ -34,14 +28,14 @@ public final class Outboxes {
   }
 
   /**
-   * Returns why rows wait or could be lost.
+   * Returns why rows wait.
    *
    * @param due the outboxes whose rows this replica should be delivering
    */
   public List<NodeWarning> warnings(boolean leads, List<String> due) {
     return Stream.concat(
             byName.values().stream()
-                .flatMap(it -> it.warnings(leads, due.contains(it.name())).stream()),
+                .flatMap(it -> it.warning(leads, due.contains(it.name())).stream()),
             due.stream().filter(it -> !byName.containsKey(it)).map(Outboxes::withoutConsumer))
         .toList();
   }
