@@ -84,8 +84,9 @@ public final class RefusedException extends RuntimeException implements Coded {
   }
 
   /**
-   * Returns a copy with which a timer's handler or a command of a {@code TableMachine} asks for a
-   * retry. The call is undone. A timer is due again after the pause, instead of being parked.
+   * Returns a copy with which a command, a timer's handler or {@code onSessionEnd} of a {@code
+   * TableMachine} asks for a retry. The call is undone. The last two are repeated after the pause,
+   * instead of being parked.
    *
    * <p>If a command with an idempotency key throws it, the key is not stored. The caller can then
    * try again with the same key; no client does that by itself. Adding the pause to an existing

@@ -28,7 +28,8 @@ public interface OwningStateMachine<C, R> extends StateMachine<C, R> {
   }
 
   /**
-   * Called once for each session when it ends. No command of it follows.
+   * Called once for each session when it ends. No command of it follows. A {@code TableMachine}
+   * repeats a call that it has undone.
    *
    * @param hasExpired true if its client fell silent, and false if the client closed it
    */

@@ -78,6 +78,10 @@ import org.jspecify.annotations.Nullable;
  * be in only one of the two releases. The other members then apply the command, and the member on
  * which it has failed stops.
  *
+ * <p>If {@code onSessionEnd} throws, it is undone and becomes a timer. That timer repeats the call
+ * after the pause of a {@linkplain RefusedException#withRetryAfter retry}, and is otherwise parked.
+ * A parked call is tried again after the first request of each new command version.
+ *
  * <h2>Stack overflows</h2>
  *
  * <p>A recursion or a regular expression can overflow the stack on a long input. The library then
@@ -466,12 +470,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   private Transactions<S> transactions() {
     if (transactions
         == null) { // not in the constructor, where converters() could not use its fields
-      transactions =
-          new Transactions<>(
-              Objects.requireNonNull(types().tables()),
-              feed(),
-              handlers,
-              this::newestCommandVersion);
+      transactions = new Transactions<>(this, Objects.requireNonNull(types().tables()), handlers);
       transactions.migrations().setOldestVersion(oldestCommandVersion());
     }
     while (!declarations.isEmpty()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Timers;
@@ -114,7 +115,10 @@ class TransactionsTest {
                 it -> assertThat(it.code()).isEqualTo(ErrorCodes.APPLY_FAILED));
       }
       assertThat(read(cluster, 3, State::balances)).isEqualTo(Map.of("ann", 0L));
-      assertThat(cluster.warnings(3)).singleElement().asString().contains("onSessionEnd()");
+      assertThat(cluster.warnings(3))
+          .allMatch(it -> it.contains("onSessionEnd()"))
+          .map(it -> it.split(" ", 2)[0])
+          .containsExactly(NodeWarning.APPLY_FAILED, NodeWarning.TIMERS_PARKED);
     }
   }
 

@@ -70,6 +70,10 @@ public final class BoundedCalls {
     return node.hasKeyRows();
   }
 
+  public boolean isLossless() {
+    return node.isLossless();
+  }
+
   public boolean isSkipped(ByteBuffer retryKey) {
     return node.isSkipped(retryKey);
   }

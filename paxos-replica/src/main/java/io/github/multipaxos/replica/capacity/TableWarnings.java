@@ -8,6 +8,7 @@ import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.table.store.EndedSessions;
 import io.github.multipaxos.table.store.Finding;
 import io.github.multipaxos.table.store.Store;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** The warnings about the failed calls, the parked timers and the size of tables. Thread-safe. */
 public final class TableWarnings {
@@ -162,19 +162,7 @@ public final class TableWarnings {
     List<NodeWarning> all = new ArrayList<>();
     addFailures(all);
     List<Store.Size> own = sizes.get();
-    String parked =
-        own.stream()
-            .filter(it -> it.parked() > 0)
-            .map(it -> it.parked() + " of " + it.place())
-            .collect(Collectors.joining(", "));
-    if (!parked.isEmpty()) {
-      all.add(
-          NodeWarning.of(
-              NodeWarning.TIMERS_PARKED,
-              "timers are parked, because their handler has thrown or their deadline is Long.MAX_VALUE: "
-                  + parked
-                  + ". parked() lists them, and a command can schedule or cancel them"));
-    }
+    addParked(own, all);
     if (areTimersOverdue) {
       all.add(
           NodeWarning.of(
@@ -189,6 +177,30 @@ public final class TableWarnings {
       heap.warning().ifPresent(all::add);
     }
     return all;
+  }
+
+  private static void addParked(List<Store.Size> sizes, List<NodeWarning> all) {
+    List<String> timers = new ArrayList<>();
+    List<String> texts = new ArrayList<>();
+    for (Store.Size it : sizes) {
+      if (it.parked() > 0 && it.place().equals(EndedSessions.PLACE)) {
+        texts.add(
+            "calls of onSessionEnd() are parked, because they have thrown: "
+                + it.parked()
+                + ". Remove the cause, and deploy a new command version, which tries them again");
+      } else if (it.parked() > 0) {
+        timers.add(it.parked() + " of " + it.place());
+      }
+    }
+    if (!timers.isEmpty()) {
+      texts.add(
+          "timers are parked, because their handler has thrown or their deadline is Long.MAX_VALUE: "
+              + String.join(", ", timers)
+              + ". parked() lists them, and a command can schedule or cancel them");
+    }
+    if (!texts.isEmpty()) {
+      all.add(NodeWarning.of(NodeWarning.TIMERS_PARKED, String.join("; ", texts)));
+    }
   }
 
   /** The message of the exception is left out, because it may quote the data of users. */

@@ -252,7 +252,8 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   @Override
   public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
     timed.endSession(
-        transactions.endSession(() -> machine.onSessionEnd(session, hasExpired, at), at));
+        transactions.endSession(
+            () -> machine.onSessionEnd(session, hasExpired, at), session, hasExpired, at));
   }
 
   @Override

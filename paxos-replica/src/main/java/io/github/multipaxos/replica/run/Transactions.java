@@ -12,10 +12,13 @@ import io.github.multipaxos.replica.bounds.BoundedCalls;
 import io.github.multipaxos.replica.capacity.TableWarnings;
 import io.github.multipaxos.replica.migration.Migrations;
 import io.github.multipaxos.request.Command;
+import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.schema.Schema;
+import io.github.multipaxos.table.store.EndedSessions;
+import io.github.multipaxos.table.store.EndedSessions.PaxosEnd;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
@@ -27,7 +30,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +44,7 @@ public final class Transactions<S> {
   private static final String SESSION_END = "onSessionEnd()";
 
   private static final String WORK_IS_LOST =
-      ". Its work is lost, because it is not called again. Let it only schedule a timer, whose"
-          + " handler can ask for a retry (docs/use/watches.md#clean-up-after-a-session)";
+      ". Its work is lost, because only a cluster of level 15 calls it again; finalize the upgrade";
 
   /** What the constructor of a machine has passed to {@code onDue}. */
   public record OnDue<S>(
@@ -64,6 +65,7 @@ public final class Transactions<S> {
     }
   }
 
+  private final TableMachine<S, ?, ?> machine;
   private final Schema<S> schema;
   private final Store<S> store;
   private final Feed.Driver events;
@@ -72,7 +74,7 @@ public final class Transactions<S> {
   private final IdentityHashMap<Deadlines<?>, Handler> handlers = new IdentityHashMap<>();
   private final TableWarnings warnings;
   private final Migrations migrations;
-  private final IntSupplier newestVersion;
+  private final EndedSessions ended;
 
   private final TimerFiring firing;
   private final StalledTimers stalled;
@@ -87,15 +89,15 @@ public final class Transactions<S> {
   /**
    * Creates an empty state.
    *
+   * @param machine the machine itself, and no proxy of it
    * @param given the handlers, to which a constructor that is still running may add
-   * @param newestVersion gives the command version when a unit test calls {@code apply} itself
    */
-  public Transactions(
-      Schema<S> schema, Feed<?> feed, List<OnDue<S>> given, IntSupplier newestVersion) {
-    this.newestVersion = newestVersion;
+  public Transactions(TableMachine<S, ?, ?> machine, Schema<S> schema, List<OnDue<S>> given) {
+    this.machine = machine;
     this.schema = schema;
     this.store = new Store<>(schema);
-    this.events = feed.driver();
+    this.events = machine.feed().driver();
+    this.ended = new EndedSessions(store);
     this.calls = new BoundedCalls(store, events);
     this.migrations = new Migrations(store, events);
     this.given = given;
@@ -169,14 +171,14 @@ public final class Transactions<S> {
   }
 
   /** Refuses a machine that has data which its log lacks, or deadlines without a handler. */
-  void requireReadyToStart(Class<?> machine) {
+  void requireReadyToStart(Class<?> type) {
     isStarted = true;
     findHandlers();
-    migrations.requireReachable(machine, newestVersion.getAsInt());
+    migrations.requireReachable(type, machine.newestCommandVersion());
     if (store.digest() != 0) {
       throw new IllegalArgumentException(
           "the state of "
-              + machine.getName()
+              + type.getName()
               + " is not empty; pass a new state machine, and add the first data with a command"
               + " instead of in the constructor");
     }
@@ -184,6 +186,7 @@ public final class Transactions<S> {
 
   private void findHandlers() {
     handlers.clear();
+    handlers.put(ended.timers(), new Handler(SESSION_END, ended.part(), this::endAgain));
     for (Schema.Part part : schema.parts()) {
       if (part.getter().apply(store.state()) instanceof Deadlines<?> deadlines) {
         List<OnDue<S>> its =
@@ -213,7 +216,7 @@ public final class Transactions<S> {
     store.declareIndex(
         table.apply(store.state()),
         index,
-        () -> store.isCaller() ? commandVersion : newestVersion.getAsInt());
+        () -> store.isCaller() ? commandVersion : machine.newestCommandVersion());
   }
 
   /** Must precede each call that may write, because uniqueness follows the version (rule IX5). */
@@ -230,13 +233,21 @@ public final class Transactions<S> {
    * Makes the call for the end of a session, which has no caller to tell of a failure. Returns that
    * failure, or null.
    */
-  @Nullable Throwable endSession(Runnable call, Moment at) {
+  @Nullable Throwable endSession(Runnable call, SessionId session, boolean hasExpired, Moment at) {
     setMoment(at);
     Throwable failure = attempt(SESSION_END, call);
-    if (failure != null) {
+    if (failure != null && calls.isLossless()) {
+      PaxosEnd key = new PaxosEnd(at.commandVersion(), session.slot(), session.index(), hasExpired);
+      putOff(new Store.Timer(ended.timers(), key, at.timeMillis()), failure, at);
+    } else if (failure != null) {
       report(SESSION_END, WORK_IS_LOST, failure, at);
     }
     return failure;
+  }
+
+  private void endAgain(Object key, Moment at) {
+    PaxosEnd end = (PaxosEnd) key;
+    machine.onSessionEnd(end.session(), end.hasExpired(), at);
   }
 
   /** Returns what the call has thrown, or null if it has taken effect. */
@@ -257,7 +268,7 @@ public final class Transactions<S> {
   /** Runs a part of a call, which alone is undone if it throws (rule SV9). */
   public <M> Object applyPart(Command<M, Object> part, M machine, Moment at) {
     if (store.isFree()) { // A unit test has called apply().
-      commandVersion = newestVersion.getAsInt();
+      commandVersion = this.machine.newestCommandVersion();
       store.begin(/* mayWrite= */ true);
       try {
         return applyPart(part, machine, at);
@@ -303,6 +314,7 @@ public final class Transactions<S> {
     firing.run(at, calls.isRerunDue());
     warnings.afterTimers(firing.hasLeftTimers(), at);
     stalled.forgetAdvanced(at);
+    ended.renew(at); // It follows the timers, since a second run repeats what precedes them.
   }
 
   /** Returns whether the timer has not advanced, and may fire again in this request. */
@@ -312,17 +324,23 @@ public final class Transactions<S> {
     Throwable failure = attempt(handler.description, () -> callHandler(timer, at));
     timerEnds.accept(failure);
     afterTimer.accept(handler.description, timer.key());
-    if (failure instanceof RefusedException refusal
-        && refusal.retryAfter().isPresent()) { // rule BD6
-      long pause = Math.max(1, TimeUnit.MILLISECONDS.convert(refusal.retryAfter().get()));
-      move(timer, at.timeMillis() + Math.min(pause, Timers.NONE - 1 - at.timeMillis()));
-    } else if (failure != null) {
-      report(handler.description, ". The timer is parked", failure, at);
-      move(timer, Timers.NONE);
+    if (failure != null) {
+      putOff(timer, failure, at);
     } else if (leftMillis <= at.timeMillis()) {
       stalled.onLeftDue(handler.part, timer, isMoved ? at.timeMillis() + 1 : leftMillis, at);
     }
     return failure == null && isMoved && calls.mayTimersRepeat();
+  }
+
+  /** Schedules the retry of a timer whose handler has thrown, or parks it (rule BD6). */
+  private void putOff(Store.Timer timer, Throwable failure, Moment at) {
+    if (failure instanceof RefusedException refusal && refusal.retryAfter().isPresent()) {
+      long pause = Math.max(1, TimeUnit.MILLISECONDS.convert(refusal.retryAfter().get()));
+      move(timer, at.timeMillis() + Math.min(pause, Timers.NONE - 1 - at.timeMillis()));
+    } else {
+      report(handlerOf(timer.deadlines()).description, ". The timer is parked", failure, at);
+      move(timer, Timers.NONE);
+    }
   }
 
   /** Fires a timer within a call that may write. */

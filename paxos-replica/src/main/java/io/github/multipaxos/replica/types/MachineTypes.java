@@ -12,11 +12,13 @@ import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
 import io.github.multipaxos.table.schema.CodecAccess;
 import io.github.multipaxos.table.schema.Schema;
+import io.github.multipaxos.table.store.EndedSessions;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import io.github.multipaxos.wrapper.ResultTypes;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,8 +54,9 @@ public record MachineTypes<S, C, R>(
     Class<?> event = ReplicaAccess.get().eventTypeOf(machine);
     RequestTypes typed =
         machine instanceof TableMachine ? new RequestTypes(machine.getClass(), types) : null;
-    List<Class<?>> hidden =
-        typed != null && typed.hasCommand() ? IdempotencyKeys.TABLES : List.of();
+    boolean takesKeys = typed != null && typed.hasCommand();
+    List<Class<?>> hidden = new ArrayList<>(takesKeys ? IdempotencyKeys.TABLES : List.of());
+    hidden.add(EndedSessions.TABLES);
     Schema<S> tables =
         typed == null
             ? null
@@ -68,7 +71,7 @@ public record MachineTypes<S, C, R>(
       commands =
           CommandCodec.around(
               commands,
-              !hidden.isEmpty(),
+              takesKeys,
               typed.queries(),
               () -> ReplicaAccess.get().outboxNames(own, tables),
               () -> ReplicaAccess.get().migrationNames(own, tables));

@@ -9,7 +9,6 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.session.SessionId;
-import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -23,25 +22,14 @@ class SessionCleanupTest {
     record Hold(String account, long amount) {}
 
     record State(
-        Table<String, Long> balances,
-        Table<Long, Long> outbox,
-        Table<SessionId, Hold> reserved,
-        Deadlines<SessionId> ended) {}
-
-    Bank() {
-      onDue(State::ended, this::cleanUp);
-    }
+        Table<String, Long> balances, Table<Long, Long> outbox, Table<SessionId, Hold> reserved) {}
 
     @Override
     public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
-      if (state().reserved().containsKey(session)) {
-        state().ended().schedule(session, at.timeMillis());
-      }
-    }
-
-    private void cleanUp(SessionId session, Moment at) {
       Hold hold = state().reserved().remove(session);
-      add(hold.account(), hold.amount(), at); // This asks for a retry if the outbox is full.
+      if (hold != null) {
+        add(hold.account(), hold.amount(), at); // This asks for a retry if the outbox is full.
+      }
     }
 
     private long add(String account, long amount, Moment at) {
@@ -72,12 +60,13 @@ class SessionCleanupTest {
     try (var cluster = TestCluster.start(Bank::new);
         var client = cluster.replica(1).endpoint().client(options)) {
       client.exec(new Bank.Hold("ann", 60)).join();
+      cluster.propose(new Bank.Hold("", 0)).join();
 
       cluster.isolate(1);
 
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> cluster.replica(2).read(it -> it.ended().size()).join() == 1);
+          .until(() -> cluster.replica(2).read(it -> it.reserved().isEmpty()).join());
       cluster.heal();
     }
   }
@@ -89,7 +78,7 @@ class SessionCleanupTest {
         client.exec(new Bank.Hold("ann", 60)).join();
       }
       cluster.advanceTime(Duration.ofSeconds(6));
-      assertThat(cluster.read(it -> it.ended().size()).join()).isEqualTo(1);
+      assertThat(cluster.read(it -> it.reserved().size()).join()).isEqualTo(1);
 
       cluster.propose(new Bank.Hold("", 0)).join();
       cluster.advanceTime(Duration.ofSeconds(6));

@@ -8,6 +8,7 @@ import io.github.multipaxos.node.state.NodeFormats;
 import io.github.multipaxos.node.state.PresentNameFormat;
 import io.github.multipaxos.node.state.hash.HashFormats;
 import io.github.multipaxos.register.RegisterFormats;
+import io.github.multipaxos.replica.EndedSessionsFormat;
 import io.github.multipaxos.replica.MigrationFormats;
 import io.github.multipaxos.replica.TableFormats;
 import java.io.IOException;
@@ -39,6 +40,7 @@ class FormatsTest {
               PartFormats.all(),
               TableFormats.all(),
               MigrationFormats.all(),
+              EndedSessionsFormat.all(),
               PresentNameFormat.all(),
               CoordinationFormats.all(),
               ParticipantFormats.all(),
