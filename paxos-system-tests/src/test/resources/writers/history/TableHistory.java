@@ -30,8 +30,8 @@ public class TableHistory extends TableMachine<TableHistory.State, Long, Map<Str
   private static final String[] LETTERS = {"a", "b", "B", "\0", "\1", "a long common prefix/", "\u00ff", "\u0100", "\ud83d\ude00", "\ue000", "\uffff"};
   private static final long[] EDGES = {Long.MIN_VALUE, Long.MAX_VALUE, Integer.MIN_VALUE, Integer.MAX_VALUE, 1L << 32, -256, -1, 0, 1, 255};
 
-  private final List<String> lines = new ArrayList<>();
-  private Random random;
+  private final transient List<String> lines = new ArrayList<>();
+  private transient Random random;
 
   public TableHistory() {
     onDue(State::alarms, (key, at) -> fire(key, key.number(), at));

@@ -8,6 +8,7 @@ import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.run.MachineFields;
 import io.github.multipaxos.replica.run.StateComparison;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplicaAccess;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The types are records, sealed interfaces of records, or others that {@link
  * io.github.multipaxos.codec.CborCodec} supports. Keep everything that commands change in the
- * state: other fields are lost at a restart.
+ * state. Unless the machine overrides {@link #restore}, the start refuses the same fields as in a
+ * {@link TableMachine}.
  *
  * <p>These overrides can be added at any time, also when the cluster has data: {@link #query} for
  * remote clients, {@link #onTime} and {@link #nextDeadlineMillis} for timers, and {@link
@@ -200,7 +202,8 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
    * no I/O. Collections in the result are copied, so it may contain parts of the state.
    *
    * @throws RefusedException to fail only the caller, before anything was changed. In {@code
-   *     onTime} and {@code onSessionEnd} it is only logged. Any other exception stops every replica
+   *     onTime} and {@code onSessionEnd} it is only logged, and gets no retry. Any other exception
+   *     stops every replica
    */
   @Override
   public abstract R apply(C command, Moment at);
@@ -316,7 +319,7 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
 
   @Override
   public Snapshot snapshot() {
-    return types().state().capture(state());
+    return new MachineFields.Captured(this, types().state().capture(state()));
   }
 
   @Override

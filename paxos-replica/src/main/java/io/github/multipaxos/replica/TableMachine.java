@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The state is a record of {@link Table}s, {@link Cell}s, {@link Deadlines} and {@link Tokens},
  * which the library creates, empty. It sees every change, so replicas are compared all the time and
- * a snapshot copies nothing. Other fields of the machine are neither undone nor saved.
+ * a snapshot copies nothing.
  *
  * <p>{@code apply}, {@code onSessionEnd} and the {@linkplain #onDue handlers of timers} may change
  * the state, and all other calls may only read it. While a replica runs the machine, the state
@@ -66,6 +66,19 @@ import org.jspecify.annotations.Nullable;
  * <p>You can add timers, events, an outbox or queries to a cluster that already has data. If an
  * existing command is to use them, that needs a new {@linkplain #newestCommandVersion command
  * version}.
+ *
+ * <h2>Fields</h2>
+ *
+ * <p>Fields of the machine are neither undone nor saved, so the start refuses one that can hold
+ * state. That is a field that is not final, or that has an array, a collection, a map, an atomic,
+ * {@code Timers} or {@code Tokens}. Mark it as {@code transient} if it is no state, like a meter or
+ * an injected setting.
+ *
+ * <p>A final field may have a read-only collection such as {@code List.of(1, 2)}, a component of
+ * the state, or a view of a table. A static final field may also have an array, or a collection
+ * that is not empty. The start does not look into other objects, or at the variables that a local
+ * class has captured. If the machine's module does not open its package to {@code
+ * io.github.multipaxos.replica}, the declared type of an instance field decides.
  *
  * <h2>Failed calls</h2>
  *

@@ -346,7 +346,7 @@ class IdempotencyKeysTest {
 
   static final class Tidy extends TableMachine<Tidy.State, Tidy.Greet, Object> {
     /** Stands for the deployment of a release whose constructor alters a value. */
-    static volatile boolean strips;
+    static transient volatile boolean strips;
 
     record State(Tokens ids) {}
 

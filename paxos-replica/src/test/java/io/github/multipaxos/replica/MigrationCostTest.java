@@ -73,9 +73,9 @@ class MigrationCostTest {
 
   static final class Mails extends TableMachine<State, Request, Object> {
     /** How often the function was called for a heavy row, by slot. */
-    final Map<Long, Integer> heavyRows = new HashMap<>();
+    final transient Map<Long, Integer> heavyRows = new HashMap<>();
 
-    LongConsumer spend = nanos -> {};
+    transient LongConsumer spend = nanos -> {};
 
     Mails(BiConsumer<Mails, Long> function) {
       declareIndex(State::widths, Index.of("text", String.class, it -> "x".repeat(it.intValue())));

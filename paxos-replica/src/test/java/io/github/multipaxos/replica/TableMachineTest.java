@@ -150,7 +150,7 @@ class TableMachineTest {
 
   /** Only the commands that fail change its field. */
   static class Counting extends TableMachine<Numbers, String, Long> {
-    private long failures;
+    private transient long failures;
 
     @Override
     public Long apply(String key, Moment at) {

@@ -136,7 +136,7 @@ class TableReleasesTest {
   }
 
   static class Renames extends TableMachine<Renames.State, String, Integer> {
-    static volatile boolean altersRows;
+    static transient volatile boolean altersRows;
 
     record Row(@StoredName("name") String login, int age) {
       Row {

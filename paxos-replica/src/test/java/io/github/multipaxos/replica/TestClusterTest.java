@@ -35,7 +35,7 @@ class TestClusterTest {
 
   /** Makes the mistake that the command names. */
   static class Careless extends RecordMachine<State, String, Integer> {
-    private int calls;
+    private transient int calls;
 
     Careless() {
       super(new State(Map.of(), new TreeSet<>(), new Timers<>(), List.of()));
@@ -122,7 +122,7 @@ class TestClusterTest {
   @Test
   void findsAFieldThatKeepsAPartOfTheStateThroughARestore() {
     class Caching extends Careless {
-      private Map<String, String> values;
+      private transient Map<String, String> values;
 
       @Override
       public Integer apply(String command, Moment at) {

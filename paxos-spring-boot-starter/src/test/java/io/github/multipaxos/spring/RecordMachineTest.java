@@ -106,6 +106,27 @@ class RecordMachineTest {
     return context.getBean(User.class).replica().propose(new Add(amount)).join();
   }
 
+  static class Remembering extends Sum {
+    final List<Long> constants = List.of(1L);
+    final List<Long> amounts = new CopyOnWriteArrayList<>();
+  }
+
+  @Test
+  void refusesAFieldThatCanHoldStateBehindAProxy() {
+    BeanNameAutoProxyCreator proxies = new BeanNameAutoProxyCreator();
+    proxies.setBeanNames("sum");
+
+    inTest()
+        .withBean(BeanNameAutoProxyCreator.class, () -> proxies)
+        .withBean("sum", Remembering.class)
+        .run(
+            context ->
+                assertThat(context.getStartupFailure())
+                    .rootCause()
+                    .hasMessageContaining("Remembering.amounts")
+                    .hasMessageNotContainingAny("constants", "CGLIB"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"paxos.enabled=true", "paxos.coordination=true"})
   void givesAReplicaAClientHealthAndMetricsThroughAProxy(String layout) {

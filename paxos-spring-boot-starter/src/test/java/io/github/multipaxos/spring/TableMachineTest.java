@@ -223,6 +223,23 @@ class TableMachineTest {
     migratesTheRowsOfTheReleaseBefore(isProxied, data);
   }
 
+  static class Remembering extends Bank {
+    final List<Long> constants = List.of(1L);
+    final List<Long> amounts = new CopyOnWriteArrayList<>();
+  }
+
+  @Test
+  void refusesAFieldThatCanHoldStateBehindAProxy() {
+    member(true, Remembering.class)
+        .withPropertyValues("paxos.test-member=true")
+        .run(
+            context ->
+                assertThat(context.getStartupFailure())
+                    .rootCause()
+                    .hasMessageContaining("Remembering.amounts")
+                    .hasMessageNotContainingAny("constants", "CGLIB"));
+  }
+
   static class Mailer implements Delivery<String> {
     final Map<Long, String> received = new ConcurrentSkipListMap<>();
 

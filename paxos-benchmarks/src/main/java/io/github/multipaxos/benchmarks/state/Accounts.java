@@ -32,8 +32,8 @@ final class Accounts extends RecordMachine<Accounts.State, Accounts.Deposit, Int
   record Deposit(int accounts) {}
 
   private final boolean compares;
-  private final List<Long> pauseNanos = new CopyOnWriteArrayList<>();
-  private @Nullable Long beganNanos;
+  private final transient List<Long> pauseNanos = new CopyOnWriteArrayList<>();
+  private transient @Nullable Long beganNanos;
 
   Accounts(boolean compares) {
     super(new State(Map.of(), 0));

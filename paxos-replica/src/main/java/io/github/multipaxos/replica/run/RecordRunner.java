@@ -44,6 +44,7 @@ public final class RecordRunner<S, C, R> implements Runner<S, C> {
       CborState<S> type,
       LongSupplier ownDigest,
       TimedRequests timed) {
+    MachineFields.checkRecords(machine);
     this.timed = timed;
     this.machine = machine;
     this.type = type;

@@ -172,6 +172,8 @@ public final class Transactions<S> {
 
   /** Refuses a machine that has data which its log lacks, or deadlines without a handler. */
   void requireReadyToStart(Class<?> type) {
+    MachineFields.check(
+        machine, schema.parts().stream().map(it -> it.getter().apply(store.state())).toList());
     isStarted = true;
     findHandlers();
     migrations.requireReachable(type, machine.newestCommandVersion());

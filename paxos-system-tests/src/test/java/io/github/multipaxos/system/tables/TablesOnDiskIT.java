@@ -32,7 +32,7 @@ class TablesOnDiskIT {
 
   /** Has an index that never lets a restore end, so that a kill is sure to interrupt it. */
   static final class Stalling extends Churn {
-    private static final AtomicInteger CALLS = new AtomicInteger();
+    private static final transient AtomicInteger CALLS = new AtomicInteger();
 
     Stalling() {
       declareIndex(State::rows, Index.of("stalling", Long.class, Stalling::stall));
