@@ -23,7 +23,7 @@ class ChangedTablesTest {
 
   /** A command is the name of a user. */
   abstract static class Users<S> extends TableMachine<S, String, String> {
-    boolean isWrong;
+    transient boolean isWrong;
 
     abstract Table<String, String> users();
 

@@ -304,7 +304,7 @@ public final class Store<S> {
         .apply(slot.format().decodeValue(row));
   }
 
-  private Slot slotNamed(String name) {
+  Slot slotNamed(String name) {
     return slots.stream().filter(it -> it.part().name().equals(name)).findFirst().orElseThrow();
   }
 
@@ -436,9 +436,9 @@ public final class Store<S> {
         .orElse(null);
   }
 
-  /** Returns the first key of a live table, or null. It is cached, and needs no call. */
-  public @Nullable Object firstKeyOf(Table<?, ?> table) {
-    Rows rows = ((Slot) ((Component) table).place()).live();
+  /** Returns the first key of a live component, or null. It is cached, and needs no call. */
+  public @Nullable Object firstKeyOf(Object component) {
+    Rows rows = ((Slot) ((Component) component).place()).live();
     if (rows.size() == 0) {
       return null;
     }
@@ -635,7 +635,11 @@ public final class Store<S> {
   @SuppressWarnings("unchecked") // only deadlines have timers
   public @Nullable Timer nextTimer() {
     Timer next = null;
-    for (Slot slot : deadlines) {
+    for (int i = 0; i < deadlines.size(); i++) { // Each command asks for this.
+      Slot slot = deadlines.get(i);
+      if (slot.live().size() == 0) {
+        continue;
+      }
       TimerOrder.Due first;
       synchronized (journal) {
         first = slot.live().firstDue();
