@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.simulation.ModelTrees;
 import io.github.multipaxos.replica.types.MachineTypes;
+import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.store.Stores;
 import java.io.IOException;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Indexes in replicas. {@code IndexRowsTest} has their details. */
@@ -50,17 +54,68 @@ class IndexedClusterTest {
       List.of("c=01", "d=many").forEach(it -> cluster.propose(it).join());
       cluster.rest(5);
 
-      assertThat(cluster.state(3).rows().by(number, 1).values()).containsExactly("1", "01");
+      assertThatThrownBy(cluster.state(3).rows().by(number, 1)::size)
+          .hasMessageContainingAll("'number' of State.rows", "unindexed(…)")
+          .hasMessageNotContaining("the row b")
+          .hasRootCauseMessage("the function throws for the row b");
       assertThat(cluster.state(3).rows().unindexed(number)).containsOnlyKeys("b", "d");
       assertThat(cluster.warnings(3)).contains(NodeWarning.UNSAFE_STATE);
       assertThat(cluster.node(3).details().statistics().indexes())
           .singleElement()
           .asString()
           .startsWith("rows.number: 2 rows");
+      List.of("b=2", "d=3").forEach(it -> cluster.propose(it).join());
+      assertThat(cluster.state(3).rows().by(number, 1).values()).containsExactly("1", "01");
       cluster.node(3).snapshot().join();
       cluster.start(3, Map.of());
       cluster.rest(5);
       assertThat(cluster.state(3)).isEqualTo(cluster.state(1));
+    }
+  }
+
+  record Place(String country, @Nullable String city) {}
+
+  /** Adds a customer as NAME or NAME/CITY, and keeps how many the index then has. */
+  static class Customers extends TableMachine<Customers.State, String, Integer> {
+    record State(Table<String, Place> places, Table<String, Integer> counts) {}
+
+    static final Index<Place, Place> PLACE = Index.of("place", Place.class, it -> it);
+
+    Customers() {
+      declareIndex(State::places, PLACE);
+    }
+
+    @Override
+    public Integer apply(String name, Moment at) {
+      state().places.put(name, new Place("DE", name.contains("/") ? name : null));
+      state().counts.put(name, state().places.by(PLACE, "DE").size());
+      return state().counts.get(name);
+    }
+  }
+
+  @Test
+  void commandsFindNullComponentsFromLevel15OnAlsoAfterAReplayOrARestore() {
+    try (var cluster = DrivenReplicas.atLevel(14, 3, Customers::new)) {
+      assertThat(cluster.propose(1, "ann")).isEqualTo(0);
+      cluster.rest();
+      cluster.node(3).snapshot().join();
+      assertThat(cluster.propose(1, "bob/Bonn")).isEqualTo(1);
+      Customers.State state = cluster.<Customers.State>replica(1).read(it -> it).join();
+      assertThat(state.places.by(Customers.PLACE, "DE")).hasSize(2);
+
+      cluster.driver.serveAt(Levels.OWN);
+      List.of(1, 2, 3).forEach(id -> cluster.start(id, Customers::new));
+      cluster.rest();
+      cluster.node(1).changeMembers(MembershipEdit::upgrade).join();
+      assertThat(cluster.propose(1, "eve")).isEqualTo(3);
+      List.of(2, 3).forEach(id -> cluster.start(id, Customers::new));
+      cluster.rest();
+
+      for (int id = 1; id <= 3; id++) {
+        assertThat(cluster.<Customers.State>replica(id).read(Customers.State::counts).join())
+            .isEqualTo(Map.of("ann", 0, "bob/Bonn", 1, "eve", 3));
+        assertThat(cluster.warnings(id, NodeWarning.UNSAFE_STATE)).isEmpty();
+      }
     }
   }
 
@@ -158,7 +213,7 @@ class IndexedClusterTest {
   }
 
   @Test
-  void aClockInAnIndexForReadsCausesAWarningAndStopsNoMember() {
+  void aClockInAnIndexForReadsFailsThoseAndStopsNoMember() {
     AtomicInteger clock = new AtomicInteger();
     Index<String, Boolean> valid = validAt(clock);
     try (var cluster = new ScriptedCluster(3, IndexedClusterTest::putOrRemove)) {
@@ -176,7 +231,8 @@ class IndexedClusterTest {
       for (int id = 1; id <= 3; id++) {
         assertThat(cluster.node(id).status().failure()).isEmpty();
         assertThat(cluster.warnings(id)).contains(NodeWarning.UNSAFE_STATE);
-        assertThat(cluster.state(id).rows().by(valid).values()).containsExactly("50");
+        assertThatThrownBy(cluster.state(id).rows().by(valid)::size)
+            .hasMessageContaining("two results");
       }
     }
   }

@@ -2,11 +2,11 @@ package io.github.multipaxos.table.format;
 
 import io.github.multipaxos.table.index.Indexed;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The order of the keys of one table, and the ranges of those keys. */
@@ -16,8 +16,17 @@ public final class Keys implements Comparator<Object> {
    * A component of a key that is a record.
    *
    * @param getter returns the component of a key
+   * @param orNull does the same, but returns a null for which the getter would throw
    */
-  public record Part(UnaryOperator<Object> getter, Keys order) {}
+  public record Part(
+      Function<Object, @Nullable Object> getter,
+      Keys order,
+      Function<Object, @Nullable Object> orNull) {
+
+    public Part(Function<Object, @Nullable Object> getter, Keys order) {
+      this(getter, order, getter);
+    }
+  }
 
   /**
    * Stands for a part of a key of which only the sort bytes are known. Such a key can find a row.
@@ -34,11 +43,19 @@ public final class Keys implements Comparator<Object> {
   private final boolean isRecord;
   private final Part[] parts;
 
+  /** For a component of an indexed value, how many records enclose it. It is 0 for all else. */
+  private final int depth;
+
   /** Creates a record from its components, if any of them has a decimal. */
   private final @Nullable Function<Object[], Object> rebuild;
 
   /** Creates the natural order of a class. */
   public Keys(Class<?> type) {
+    this(type, 0);
+  }
+
+  private Keys(Class<?> type, int depth) {
+    this.depth = depth;
     this.type = type;
     this.isRecord = false;
     this.rebuild = null;
@@ -52,6 +69,12 @@ public final class Keys implements Comparator<Object> {
 
   /** Creates the order of a record whose decimals {@link #checked} can replace. */
   public Keys(Class<?> type, List<Part> parts, @Nullable Function<Object[], Object> create) {
+    this(type, parts, create, 0);
+  }
+
+  private Keys(
+      Class<?> type, List<Part> parts, @Nullable Function<Object[], Object> create, int depth) {
+    this.depth = depth;
     this.rebuild =
         parts.stream().anyMatch(it -> it.order.type == BigDecimal.class || it.order.rebuild != null)
             ? create
@@ -59,6 +82,37 @@ public final class Keys implements Comparator<Object> {
     this.type = type;
     this.isRecord = true;
     this.parts = parts.toArray(Part[]::new);
+  }
+
+  /**
+   * Returns this order for the values of an index, in which a null component sorts first (rule
+   * IX3). The sort bytes are the same whether or not it takes such values.
+   */
+  public Keys forIndex(boolean takesNulls) {
+    return forIndex(takesNulls, 0);
+  }
+
+  private Keys forIndex(boolean takesNulls, int within) {
+    if (!isRecord) {
+      return new Keys(type, within);
+    }
+    List<Part> inner = new ArrayList<>();
+    for (Part part : parts) {
+      Keys order = part.order.forIndex(takesNulls, within + 1);
+      inner.add(new Part(takesNulls ? part.orNull : part.getter, order));
+    }
+    return new Keys(type, inner, rebuild, within);
+  }
+
+  /** Returns whether a component of an indexed value is null, at any depth. */
+  public boolean hasNull(Object value) {
+    for (int i = 0; isRecord && i < parts.length; i++) {
+      Object part = partOf(value, i);
+      if (part == null || parts[i].order.hasNull(part)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public Class<?> type() {
@@ -107,14 +161,18 @@ public final class Keys implements Comparator<Object> {
     } else if (rebuild != null) {
       Object[] components = new Object[parts.length];
       for (int i = 0; i < parts.length; i++) {
-        components[i] = parts[i].order.checked(parts[i].getter.apply(key));
+        components[i] = parts[i].order.checkedPart(parts[i].getter.apply(key));
       }
       return withFewestZeros(rebuild, components);
     }
     for (int i = 0; isRecord && i < parts.length; i++) {
-      parts[i].order.checked(parts[i].getter.apply(key));
+      parts[i].order.checkedPart(parts[i].getter.apply(key));
     }
     return key;
+  }
+
+  private @Nullable Object checkedPart(@Nullable Object part) {
+    return part == null && depth > 0 ? null : checked(part);
   }
 
   /** A record of money often insists on a scale. The result depends only on the numbers. */
@@ -156,7 +214,12 @@ public final class Keys implements Comparator<Object> {
       return ((Comparable<Object>) one).compareTo(other);
     }
     for (Part part : parts) {
-      int order = part.order.compare(part.getter.apply(one), part.getter.apply(other));
+      Object own = part.getter.apply(one);
+      Object its = part.getter.apply(other);
+      int order =
+          own == null || its == null
+              ? Boolean.compare(own != null, its != null)
+              : part.order.compare(own, its);
       if (order != 0) {
         return order;
       }
@@ -171,8 +234,11 @@ public final class Keys implements Comparator<Object> {
     return out.finish();
   }
 
-  private void write(Object key, SortBytes out) {
-    if (key instanceof Sorted known) {
+  private void write(@Nullable Object key, SortBytes out) {
+    if (key == null || (depth > 0 && "".equals(key))) {
+      // Only the empty text begins with a zero, so it makes room for the nulls, outer ones first.
+      out.addBytes(new byte[] {0, (byte) (key == null ? depth : Byte.MAX_VALUE)});
+    } else if (key instanceof Sorted known) {
       out.addBytes(known.bytes);
     } else if (isRecord) {
       for (Part part : parts) {
@@ -184,8 +250,10 @@ public final class Keys implements Comparator<Object> {
   }
 
   /** Estimates the heap of a restored key, rather too low than too high. */
-  public long heapBytes(Object key) {
-    if (key instanceof String text) {
+  public long heapBytes(@Nullable Object key) {
+    if (key == null) {
+      return 0;
+    } else if (key instanceof String text) {
       return 40L + text.length();
     } else if (!isRecord) {
       return key instanceof Enum || key instanceof Boolean ? 0 : key instanceof Integer ? 16 : 24;
@@ -243,7 +311,7 @@ public final class Keys implements Comparator<Object> {
       if (given != null && !order.type.isInstance(given)) {
         throw wrongPrefix();
       }
-      order.write(order.checked(given), out);
+      order.write(order.checkedPart(given), out);
     }
     return KeyRange.startingWith(out.finish());
   }

@@ -28,10 +28,13 @@ import org.jspecify.annotations.Nullable;
  * counts towards the size of the tables. If only reads use an index, you may change its function
  * freely.
  *
+ * <p>If the indexed value is a record, its components may be null. A null sorts first, and {@code
+ * by} finds it.
+ *
  * <p>If the function throws an exception, the row is stored all the same, because a member without
- * the index would store it too. The index lacks that row, and the status warns {@code
- * UNSAFE_STATE}. A record with a null component counts as an exception, so return null in its
- * place.
+ * the index would store it too. Each read of the index then throws an {@link
+ * IllegalStateException}, and the status warns {@code UNSAFE_STATE}, until commands have corrected
+ * or removed the {@linkplain io.github.multipaxos.table.Table#unindexed unindexed} rows.
  *
  * @param <V> the type of the table's values
  * @param <I> the type of the indexed values
@@ -56,10 +59,8 @@ public final class Index<V, I> {
    * @param type any class that can be the key of a {@link io.github.multipaxos.table.Table}
    * @param function returns the indexed value of a row, or null to leave the row out. It must
    *     depend only on its argument, or the index can lack rows or show them under an outdated
-   *     value. It never returns a removed row, but {@code size()} may count one until the replica
-   *     has noticed two results for a row. The replica then warns, and goes on unless its state
-   *     differs from that of the others. If it throws an exception, the row is {@linkplain
-   *     io.github.multipaxos.table.Table#unindexed unindexed}
+   *     value. Once a replica has noticed two results for a row, its queries of the index fail
+   *     until it restarts, and it stops at a command that relies on the index
    */
   @SuppressWarnings("unchecked") // the function gets only the values of its table
   public static <V, I> Index<V, I> of(
@@ -92,7 +93,8 @@ public final class Index<V, I> {
    * Returns this index as unique in some command versions. There, a put that would give a row the
    * indexed value of another row changes nothing, and throws a {@code RefusedException} with the
    * code {@link io.github.multipaxos.ErrorCodes#DUPLICATE}. An exception of the function then fails
-   * the put too. Earlier duplicates stay, and can be updated.
+   * the put too. Earlier duplicates stay, and can be updated. Two null components are equal, so to
+   * exempt such a row, let the function return null.
    *
    * <p>Each put is checked at once, so to swap the values of two rows, remove one of the rows
    * first. The warning {@code OLD_DUPLICATES} counts the earlier duplicates. If a unit test calls

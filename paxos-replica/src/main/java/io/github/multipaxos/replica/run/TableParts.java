@@ -81,6 +81,11 @@ public final class TableParts<S, C> {
     copy.transactions.firing().allow(transactions.firing().allowance());
   }
 
+  /** Lets a copy of the machine, which has no node of its own, follow the level of this one. */
+  public void shareLevelWith(ServedMachine<?, ?, ?> copy) {
+    copy.tables().ifPresent(it -> it.store().followLevel(store()::isLossless));
+  }
+
   public Store<S> store() {
     return transactions.store();
   }

@@ -3,6 +3,7 @@ package io.github.multipaxos.table.store;
 import io.github.multipaxos.table.tree.TreeStore;
 import java.util.Objects;
 import java.util.concurrent.ForkJoinTask;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ final class Access implements TreeStore.Failures {
   private boolean isWriting;
   private boolean isFirstRun;
   private boolean needsSecondRun;
+  private volatile BooleanSupplier isLossless = () -> true;
   private volatile @Nullable Finding strayRead;
   private volatile @Nullable StoreFailure failure;
 
@@ -37,7 +39,7 @@ final class Access implements TreeStore.Failures {
   @Override
   public RuntimeException ended() {
     RuntimeException ended = new EndedVersionException();
-    if (isCaller() && isWriting) {
+    if (isWriter()) {
       throw fail(
           "a call has read a version of a table that has ended; keep no table in a field", ended);
     }
@@ -57,6 +59,29 @@ final class Access implements TreeStore.Failures {
 
   void setGuarded(boolean isGuarded) {
     this.isGuarded = isGuarded;
+  }
+
+  void followLevel(BooleanSupplier isLossless) {
+    this.isLossless = isLossless;
+  }
+
+  /** Returns whether the present slot has the rules of level 15. */
+  boolean isLossless() {
+    return isLossless.getAsBoolean();
+  }
+
+  /** Returns whether a call that may write is running, and must behave as below level 15. */
+  boolean isInEarlierCall() {
+    return isInWritingCall() && !isLossless();
+  }
+
+  boolean isInWritingCall() {
+    return isWriting && caller != null;
+  }
+
+  /** Returns whether this thread makes a call that may write. */
+  boolean isWriter() {
+    return isCaller() && isWriting;
   }
 
   void begin(boolean mayWrite) {
@@ -107,30 +132,38 @@ final class Access implements TreeStore.Failures {
               + "; let it depend only on the value that it gets");
     } else if (isCaller()) {
       return true;
-    } else if (isGuarded) {
-      checkOtherThread(place);
-    }
-    return false;
-  }
-
-  /** During a call any thread may read, or work that it hands out would fail on some replicas. */
-  private void checkOtherThread(String place) {
-    if (caller == null) {
+    } else if (isGuarded && caller == null) {
       throw new IllegalStateException(
           place
               + " is used outside the calls of its replica. Read it with Replica.read, which"
               + " returns a version that any thread may keep");
-    } else if (strayRead == null && !ForkJoinTask.inForkJoinPool()) {
+    }
+    return false;
+  }
+
+  /** Returns whether this thread, which is not the caller, can be no part of a parallel stream. */
+  boolean isStray() {
+    return isGuarded && !ForkJoinTask.inForkJoinPool();
+  }
+
+  /**
+   * Refuses a stray thread the changes of the present call. Below level 15 it only warns, because a
+   * logged call may have handed work to that thread.
+   */
+  void onStrayRead(String place) {
+    String problem =
+        "the thread '"
+            + Thread.currentThread().getName()
+            + "' reads "
+            + place
+            + " while a call on another thread has changed it, and may still be undone."
+            + " Read the state with Replica.read. Inside a call, hand out work only with a parallel stream";
+    if (isLossless()) {
+      throw new IllegalStateException(problem);
+    } else if (strayRead == null) {
       strayRead =
           new Finding(
-              "another thread",
-              "the thread '"
-                  + Thread.currentThread().getName()
-                  + "' has read "
-                  + place
-                  + " while the replica ran a call on another thread, so it may have seen rows that were then undone."
-                  + " Read the state with Replica.read. Inside a call, hand out work only with a parallel stream",
-              new IllegalStateException("the state was read here"));
+              "another thread", problem, new IllegalStateException("the state was read here"));
     }
   }
 

@@ -7,6 +7,7 @@ import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.PlainFormat;
 import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.schema.Schema;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -30,6 +31,8 @@ final class IndexFunction {
   private final IndexRule rule;
   private final String description;
   private final Keys values;
+  private final Keys valuesWithoutNulls;
+  private final Schema.Part table;
   private final Access access;
   private final IntSupplier commandVersion;
 
@@ -52,12 +55,15 @@ final class IndexFunction {
       String description,
       Keys values,
       PlainFormat rows,
+      Schema.Part table,
       Access access,
       IntSupplier commandVersion) {
-    this.sources = rows.hasSecrets() ? new IndexSources(rows, values) : null;
+    this.values = values.forIndex(/* takesNulls= */ true);
+    this.valuesWithoutNulls = values.forIndex(/* takesNulls= */ false);
+    this.sources = rows.hasSecrets() ? new IndexSources(rows, this.values) : null;
+    this.table = table;
     this.rule = rule;
     this.description = description;
-    this.values = values;
     this.access = access;
     this.commandVersion = commandVersion;
   }
@@ -69,6 +75,40 @@ final class IndexFunction {
   /** Returns the order of the indexed values. */
   Keys values() {
     return values;
+  }
+
+  /** Returns the same order for a call below level 15, to which it refuses a null component. */
+  Keys valuesWithoutNulls() {
+    return valuesWithoutNulls;
+  }
+
+  boolean isLossless() {
+    return access.isLossless();
+  }
+
+  /**
+   * Returns what a read throws while the function fails for a row. Only the cause has its key,
+   * because a remote client gets the message.
+   */
+  IllegalStateException lacks(Object key) {
+    return new IllegalStateException(
+        this
+            + " cannot be read, because its function throws for a row. Let a command correct or"
+            + " remove each row that unindexed(…) lists, or repair the function. The cause of this"
+            + " exception names the first row, but only on the member",
+        new IllegalStateException("the function throws for " + KeyText.rowOf(table.shown(key))));
+  }
+
+  /**
+   * Throws if the function is known to have given two results. Only this member may know that, so
+   * it must not decide the outcome of a command, and stops the member instead.
+   */
+  void requireReliable() {
+    if (isUnreliable && access.isWriter()) {
+      throw access.fail(describeTwoResults(), null);
+    } else if (isUnreliable) {
+      throw new IllegalStateException(describeTwoResults());
+    }
   }
 
   /** Returns whether the entries, their order or their number may depend on a secret. */
@@ -235,7 +275,7 @@ final class IndexFunction {
   String describeTwoResults() {
     return "the function of "
         + this
-        + " has given two results for the same row, so the index may lack rows; let it depend only on its argument, and not on a clock, a random number or a field";
+        + " has given two results for the same row, so the index may lack rows, and cannot be read until a restart; let it depend only on its argument, and not on a clock, a random number or a field";
   }
 
   @Override

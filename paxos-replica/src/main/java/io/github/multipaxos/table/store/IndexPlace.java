@@ -35,7 +35,13 @@ record IndexPlace(Place table, int number, boolean showsUnindexed) implements Pl
 
   /** Returns the order of the indexed values. */
   Keys values() {
-    return table.rows().indexes().get(number).function().values();
+    IndexFunction function = table.rows().indexes().get(number).function();
+    return table.isInEarlierCall() ? function.valuesWithoutNulls() : function.values();
+  }
+
+  /** Returns whether the index can be searched for a null component. */
+  boolean takesNulls() {
+    return !values().isNatural() && !table.isInEarlierCall();
   }
 
   KeyRange matching(Object... prefix) {
@@ -45,7 +51,9 @@ record IndexPlace(Place table, int number, boolean showsUnindexed) implements Pl
       throw new IllegalArgumentException(
           table.rows().indexes().get(number).function()
               + " cannot be searched by "
-              + Stream.of(prefix).map(it -> it.getClass().getSimpleName()).toList()
+              + Stream.of(prefix)
+                  .map(it -> it == null ? null : it.getClass().getSimpleName())
+                  .toList()
               + ": "
               + e.getMessage(),
           e);
@@ -56,7 +64,11 @@ record IndexPlace(Place table, int number, boolean showsUnindexed) implements Pl
   public Rows rows() {
     Rows rows = table.rows();
     IndexRows index = rows.indexes().get(number);
-    return rows.showing(showsUnindexed ? index.unindexed() : index.entriesOf(rows));
+    if (table.isInEarlierCall()) {
+      return rows.showing(
+          showsUnindexed ? index.earlierUnindexed(rows) : index.earlierEntries(rows));
+    }
+    return rows.showing(showsUnindexed ? index.unindexed() : index.completeEntries(rows));
   }
 
   @Override
@@ -66,12 +78,14 @@ record IndexPlace(Place table, int number, boolean showsUnindexed) implements Pl
 
   @Override
   public Keys keys() {
-    return rows().keys();
+    return !showsUnindexed && table.isInEarlierCall()
+        ? IndexRows.orderOf(values(), table.keys())
+        : rows().keys();
   }
 
   @Override
   public byte @Nullable [] bytesOf(Object key) {
-    return rows().bytesOf(key);
+    return rows().bytesOf(keys().checked(key));
   }
 
   @Override

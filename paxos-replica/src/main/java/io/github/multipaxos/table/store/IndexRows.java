@@ -7,8 +7,10 @@ import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.RowHash;
+import io.github.multipaxos.table.heap.HeapTree;
 import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.store.IndexFunction.Failed;
+import io.github.multipaxos.table.store.JoinedIndex.Mode;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.table.tree.TreeStore;
 import java.util.ArrayList;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * rows, unless {@link IndexUse} has decided that the entries share their bytes.
  *
  * @param entries has an {@link Indexed} for each row with an indexed value. If the index is ever
- *     unique, its sum counts the rows that have the value of the row before them
+ *     unique, its sum counts the rows that have the value of the row before them. Its sum of keys
+ *     counts the values with a null component, which calls below level 15 do not see
  * @param unindexed has the rows for which the function throws. Its sum of keys is that of the rows
  *     for which the function has given null, which are in neither tree
  */
@@ -44,13 +47,18 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
   private static final byte[] NO_VALUE = {};
 
   static IndexRows emptyFor(RowFormat format, IndexFunction function, @Nullable TreeStore disk) {
-    Keys.Part value = new Keys.Part(it -> ((Indexed<?, ?>) it).value(), function.values());
-    Keys.Part key = new Keys.Part(it -> ((Indexed<?, ?>) it).key(), format.keys());
     return new IndexRows(
         function,
         CountedTree.in(
-            disk, new Keys(Indexed.class, List.of(value, key)), new JoinedIndex.Entries(format)),
+            disk, orderOf(function.values(), format.keys()), new JoinedIndex.Entries(format)),
         CountedTree.in(disk, format.keys(), new Rows.StoredKeys(format)));
+  }
+
+  /** Returns the order of the entries. */
+  static Keys orderOf(Keys values, Keys keys) {
+    Keys.Part value = new Keys.Part(it -> ((Indexed<?, ?>) it).value(), values);
+    Keys.Part key = new Keys.Part(it -> ((Indexed<?, ?>) it).key(), keys);
+    return new Keys(Indexed.class, List.of(value, key));
   }
 
   /** Builds the same index for restored rows. */
@@ -58,6 +66,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     private final CountedTree.Filler found = entries.new Filler();
     private final CountedTree.Filler failed = unindexed.new Filler();
     private long leftOut;
+    private long withNulls;
 
     void add(Object key, byte[] bytes, Place table) {
       Object value = function.valueOf(bytes, null, table, /* hasPassed= */ false);
@@ -65,6 +74,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
         failed.add(key, bytes, ENTRY_BYTES, 0);
       } else if (value != null) {
         found.add(new Indexed<>(value, key), inEntry(bytes), bytesOf(value), 0);
+        withNulls += hasNull(value) ? 1 : 0;
       } else {
         leftOut += hashOf(key);
       }
@@ -75,6 +85,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
           key -> new IllegalStateException("a row has one entry");
       IndexRows built = new IndexRows(function, found.finish(twice), failed.finish(twice));
       built.unindexed.addKey(leftOut);
+      built.entries.addKey(withNulls);
       if (isEverUnique()) {
         built.countDuplicates();
       }
@@ -122,13 +133,50 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
             : entries.keys().only(next.get(FILLED_PER_CALL - 1)).above(false);
   }
 
-  /** Returns the entries with the values of their rows, for reading. */
-  CountedTree entriesOf(Rows table) {
-    return entries.showing(joinedWith(table));
+  /** Throws unless the index has every row to which its function gives a value (rule IX4). */
+  void requireComplete() {
+    function.requireReliable();
+    Object key = unindexed.firstKey();
+    if (key != null) {
+      throw function.lacks(key);
+    }
   }
 
-  JoinedIndex joinedWith(Rows table) {
-    return new JoinedIndex(entries.tree(), table.tree(), table.format(), function);
+  /** Returns the entries with the values of their rows, for reading. */
+  CountedTree completeEntries(Rows table) {
+    requireComplete();
+    return entriesOf(table, Mode.COMPLETE);
+  }
+
+  /** Returns the entries that a call below level 15 sees. */
+  CountedTree earlierEntries(Rows table) {
+    return entriesOf(table, entries.keySum() > 0 ? Mode.WITHOUT_NULLS : Mode.SKIPPING);
+  }
+
+  /** Returns the rows that are unindexed for a call below level 15. */
+  CountedTree earlierUnindexed(Rows table) {
+    if (entries.keySum() == 0) {
+      return unindexed;
+    }
+    CountedTree.Filler all = new CountedTree(table.keys(), new HeapTree(table.keys())).new Filler();
+    for (Tree.Cursor row = table.tree().scan(KeyRange.ALL, false); row.advance(); ) {
+      Object value =
+          unindexed.tree().find(row.key()).found() != null
+              ? EARLIER
+              : function.valueAgain(row.value(), table.format());
+      if (value instanceof Failed || (value != null && hasNull(value))) {
+        all.add(row.key(), row.value(), 0, 0);
+      }
+    }
+    return all.finish(key -> new IllegalStateException("a key has one row"));
+  }
+
+  private CountedTree entriesOf(Rows table, Mode mode) {
+    return entries.showing(joinedWith(table, mode));
+  }
+
+  JoinedIndex joinedWith(Rows table, Mode mode) {
+    return new JoinedIndex(entries.tree(), table.tree(), table.format(), function, mode);
   }
 
   IndexRows fork() {
@@ -161,16 +209,25 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     }
     Object to =
         value == null ? null : function.valueOf(value, after, table, /* hasPassed= */ false);
+    if (to != null && hasNull(to) && table.isInEarlierCall() && function.isUniqueNow()) {
+      function.valuesWithoutNulls().checked(to); // It throws.
+    }
     if (to != null && !isSame(from, to) && function.isUniqueNow()) {
-      if (to instanceof Failed failed) {
-        throw failed.exception();
-      } else if (joinedWith(table.live()).scan(rangeOf(to), false).advance()) {
-        throw new RefusedException(
-                "another row has the same value in " + function + ", which is unique")
-            .withCode(ErrorCodes.DUPLICATE);
-      }
+      requireUnique(to, table);
     }
     return new Move(from, to);
+  }
+
+  private void requireUnique(Object value, Slot table) {
+    if (value instanceof Failed failed) {
+      throw failed.exception();
+    } else if (joinedWith(table.live(), Mode.SKIPPING).scan(rangeOf(value), false).advance()) {
+      throw new RefusedException(
+              "another row has the same value in " + function + ", which is unique")
+          .withCode(ErrorCodes.DUPLICATE);
+    } else if (function.isUnreliable() && !table.isInEarlierCall()) {
+      function.requireReliable();
+    }
   }
 
   /**
@@ -222,6 +279,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
       boolean isDuplicate = isEverUnique() && !hasFailed && !function.isUniqueNow() && has(move.to);
       treeOf(move.to).set(at, hasFailed ? value : inEntry(value), journal);
       treeOf(move.to).add(bytesOf(move.to), isDuplicate ? 1 : 0);
+      treeOf(move.to).addKey(hasNull(move.to) ? 1 : 0);
     }
   }
 
@@ -229,13 +287,20 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     CountedTree tree = treeOf(value);
     tree.set(at, null, journal);
     tree.add(-bytesOf(value), tree.sum() > 0 && has(value) ? -1 : 0);
+    tree.addKey(hasNull(value) ? -1 : 0);
+  }
+
+  /** A stale entry on disk has no value to look at, so the count of nulls may stay too high. */
+  private boolean hasNull(Object value) {
+    return !(value instanceof Failed || value instanceof Keys.Sorted)
+        && function.values().hasNull(value);
   }
 
   /**
    * Examines the first entries of a range, and names those that {@link #removeStale} should get.
    */
   JoinedIndex.Examined examine(Rows table, KeyRange range, int count) {
-    return joinedWith(table).examine(range, count, entries.keys());
+    return joinedWith(table, Mode.SKIPPING).examine(range, count, entries.keys());
   }
 
   void removeStale(Indexed<?, ?> entry, Journal journal) {
@@ -278,7 +343,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
 
   /** Returns whether another index of the same rows has the same entries and totals. */
   boolean isLike(Rows table, IndexRows other, Rows otherTable) {
-    return entriesOf(table).isLike(other.entriesOf(otherTable))
+    return entriesOf(table, Mode.SKIPPING).isLike(other.entriesOf(otherTable, Mode.SKIPPING))
         && unindexed.isLike(other.unindexed);
   }
 
@@ -291,12 +356,22 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
       all.add(
           new Finding(
               "unindexed in " + function,
-              "rows that "
-                  + function
-                  + " lacks, because its function throws or gives a record with a null for them: "
+              function
+                  + " cannot be read, because its function throws for some rows: "
                   + unindexed.size()
                   + ". unindexed(…) lists them. Correct the rows, or the function (docs/use/replica.md#indexes)",
               function.lastFailure()));
+    }
+    if (entries.keySum() > 0 && !function.isLossless()) {
+      all.add(
+          new Finding(
+              "nulls in " + function,
+              "rows that commands do not find in "
+                  + function
+                  + ", because their indexed value has a null component: "
+                  + entries.keySum()
+                  + ". Finalize the upgrade (docs/operate/upgrading.md)",
+              null));
     }
     if (function.isNeverUnique()) {
       all.add(

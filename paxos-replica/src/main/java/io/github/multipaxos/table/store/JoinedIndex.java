@@ -19,10 +19,20 @@ import org.jspecify.annotations.Nullable;
  * again for it.
  *
  * <p>A function that gives two results leaves <em>stale</em> entries, whose row is gone or has
- * another indexed value. A scan skips those (rule IX7).
+ * another indexed value. No read shows those (rule IX7).
  */
-record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction function)
+record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction function, Mode mode)
     implements Tree {
+
+  /** What a read does with the entries that it cannot show. */
+  enum Mode {
+    /** It fails at a stale entry. */
+    COMPLETE,
+    /** It skips a stale entry. */
+    SKIPPING,
+    /** It also skips an entry whose value has a null component. */
+    WITHOUT_NULLS
+  }
 
   /** A scan in the heap looks up at most so many rows together. */
   private static final int MAX_BATCH = 16;
@@ -63,7 +73,8 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
   private final class Join implements Cursor {
     private final Cursor entry;
     private final boolean isCounted;
-    private final boolean checks = isOnDisk() || function.mayHaveStaleEntries();
+    private final boolean checks =
+        isOnDisk() || function.mayHaveStaleEntries() || mode == Mode.WITHOUT_NULLS;
     private Object[] batch = NO_BATCH;
     private Object[] keys = NO_BATCH;
     private @Nullable Object[] values = NO_BATCH;
@@ -144,10 +155,21 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
     return entry instanceof Indexed<?, ?> indexed ? indexed.key() : ((Entry) entry).key;
   }
 
+  /** Returns an entry, or null if it is skipped. */
+  private @Nullable Indexed<?, ?> shown(Object entry, byte @Nullable [] row) {
+    Indexed<?, ?> valid = valid(entry, row);
+    if (valid == null && mode == Mode.COMPLETE) {
+      function.requireReliable();
+    }
+    return valid != null && mode == Mode.WITHOUT_NULLS && function.values().hasNull(valid.value())
+        ? null
+        : valid;
+  }
+
   /** Returns an entry as an {@link Indexed}, or null if it is stale. */
-  private @Nullable Object shown(Object entry, byte @Nullable [] row) {
-    if (row != null && entry instanceof Indexed && !function.isUnreliable()) {
-      return entry;
+  private @Nullable Indexed<?, ?> valid(Object entry, byte @Nullable [] row) {
+    if (row != null && entry instanceof Indexed<?, ?> indexed && !function.isUnreliable()) {
+      return indexed;
     }
     Object value = row == null ? null : function.valueAgain(row, format);
     if (value != null && entry instanceof Entry stored) {
@@ -157,7 +179,7 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
     } else if (value != null
         && entry instanceof Indexed<?, ?> indexed
         && function.values().compare(value, indexed.value()) == 0) {
-      return entry;
+      return indexed;
     }
     function.onTwoResults();
     return null;
@@ -174,7 +196,7 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
           entry instanceof Entry stored
               ? new Indexed<>(new Keys.Sorted(stored.valueBytes), stored.key)
               : (Indexed<?, ?>) entry;
-      if (shown(entry, table.find(key.key()).found()) == null) {
+      if (valid(entry, table.find(key.key()).found()) == null) {
         stale.add(key);
       }
       if (left == 1) {
@@ -197,7 +219,7 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
 
   @Override
   public Tree fork(KeyRange range) {
-    return new JoinedIndex(entries.fork(range), table.fork(KeyRange.ALL), format, function);
+    return new JoinedIndex(entries.fork(range), table.fork(KeyRange.ALL), format, function, mode);
   }
 
   @Override
@@ -216,13 +238,18 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
    */
   boolean knowsSize() {
     return !isOnDisk()
-        && !function.isUnreliable()
+        && !skipsEntries()
         && entries.count(KeyRange.ALL) == table.count(KeyRange.ALL);
+  }
+
+  /** Returns whether the number of entries may be above what a scan finds. */
+  boolean skipsEntries() {
+    return function.isUnreliable() || mode == Mode.WITHOUT_NULLS;
   }
 
   @Override
   public int count(KeyRange range) {
-    if (!function.isUnreliable()) {
+    if (!skipsEntries()) {
       return entries.count(range);
     }
     int count = 0;

@@ -38,6 +38,16 @@ record KeyText(Keys order, String owner, Function<String, @Nullable Object> json
   /** Parsing a decimal takes quadratic time, and a key has at most 1,000 digits. */
   private static final int MAX_SCALAR_LENGTH = 2000;
 
+  private static final int MAX_QUOTED_KEY = 200;
+
+  /** Names a row in a message, by its key if that is known and short. */
+  static String rowOf(@Nullable Object key) {
+    String text = String.valueOf(key);
+    return key != null && text.length() <= MAX_QUOTED_KEY
+        ? "the row " + text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?")
+        : "a row";
+  }
+
   /** Returns the range that has only the typed key. */
   KeyRange only(String text) {
     return rangeOf(typed(text, /* isWhole= */ true), "key", /* isWhole= */ true);

@@ -18,6 +18,19 @@ interface Place {
   /** Throws if a scan that has begun here must end. */
   default void checkOpen() {}
 
+  /** Returns whether these are the live rows of a call that must behave as below level 15. */
+  default boolean isInEarlierCall() {
+    return false;
+  }
+
+  /** Returns the keys that the migration of a version has yet to reach; null if there is none. */
+  default @Nullable PendingKeys pending(int version) {
+    return rows().pending().get(version);
+  }
+
+  /** Learns that {@code hasMigrated} has answered false. */
+  default void onPendingAnswer(int version) {}
+
   /** Returns a place that keeps the present rows. */
   default Place version() {
     return rows().fork();

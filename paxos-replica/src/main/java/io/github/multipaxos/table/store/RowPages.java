@@ -39,8 +39,6 @@ final class RowPages {
   /** The length of a line of JSON without the name of its table, its key and its value. */
   private static final int LINE_BYTES = 29;
 
-  private static final int MAX_QUOTED_KEY = 200;
-
   private final String name;
   private final Rows rows;
   private final PlainFormat plain;
@@ -71,6 +69,7 @@ final class RowPages {
               + name
               + " have a @Masked component, which this index could reveal, because it is not made of components that are shown; use another index, or the keys of the table");
     }
+    rows.indexes().get(at).requireComplete();
     return rows.indexes().get(at);
   }
 
@@ -144,17 +143,18 @@ final class RowPages {
   Page read(long slot, BooleanSupplier isTimeUp) {
     KeyRange range = range();
     boolean isCount = request.action() == Action.COUNT;
-    boolean needsRows = index != null && (!isCount || index.function().isUnreliable());
     Tree tree = index == null ? rows.tree() : index.entries().tree();
     List<Map<String, @Nullable Object>> found = new ArrayList<>();
-    if (isCount && !needsRows && !tree.isOnDisk()) {
+    if (isCount && !tree.isOnDisk()) {
       return page(found, tree.count(range), null, slot);
     } else if (isCount && index == null && range.isAll()) {
       return page(found, rows.size(), null, slot);
     }
     Tree.Cursor row =
-        index != null && needsRows
-            ? index.joinedWith(rows).scanUncounted(range, request.isDescending())
+        index != null && !isCount
+            ? index
+                .joinedWith(rows, JoinedIndex.Mode.COMPLETE)
+                .scanUncounted(range, request.isDescending())
             : tree.scan(range, request.isDescending());
     int limit = Math.min(request.limit(), MAX_ROWS);
     long count = 0;
@@ -248,9 +248,7 @@ final class RowPages {
   }
 
   private String refusalOf(@Nullable Object key) {
-    String text = String.valueOf(key);
-    boolean isQuoted = key != null && text.length() <= MAX_QUOTED_KEY;
-    return (isQuoted ? "the row " + text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?") : "a row")
+    return KeyText.rowOf(key)
         + " of "
         + name
         + " is too large to show: this member allows "

@@ -89,7 +89,7 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
   @Override
   public int size() {
     Rows rows = place.rows();
-    boolean skips = rows.tree() instanceof JoinedIndex index && index.function().isUnreliable();
+    boolean skips = rows.tree() instanceof JoinedIndex index && index.skipsEntries();
     return isWhole && !skips ? rows.size() : rows.tree().count(range);
   }
 
@@ -304,11 +304,12 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
   public <I> Table<Indexed<I, K>, V> by(Index<? super V, I> index, Object... prefix) {
     if (!isWhole || isDescending) {
       return Table.super.by(index, prefix);
-    } else if (prefix == null || Arrays.asList(prefix).contains(null)) {
+    }
+    IndexPlace rows = IndexPlace.of(place, index, /* showsUnindexed= */ false);
+    if (prefix == null || (Arrays.asList(prefix).contains(null) && !rows.takesNulls())) {
       throw new NullPointerException(
           "an index has no nulls; to find such rows, let its function return a value for them");
     }
-    IndexPlace rows = IndexPlace.of(place, index, /* showsUnindexed= */ false);
     return new TableView<>(rows, rows.matching(prefix), false);
   }
 
@@ -339,7 +340,11 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public boolean hasMigrated(int version, K key) {
-    return !pendingOf(version).contains(keys().checked(key), keys());
+    boolean isPending = pendingOf(version).contains(keys().checked(key), keys());
+    if (isPending) {
+      place.onPendingAnswer(version);
+    }
+    return !isPending;
   }
 
   @Override
@@ -348,7 +353,7 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
   }
 
   private PendingKeys pendingOf(int version) {
-    PendingKeys pending = place.rows().pending().get(version);
+    PendingKeys pending = place.pending(version);
     if (pending == null) {
       throw new IllegalArgumentException(
           "the constructor declares no migration of '%s' for command version %d; ask the table that declareMigration(…) names, and none of its indexes. If the migration was deleted, delete this call too"

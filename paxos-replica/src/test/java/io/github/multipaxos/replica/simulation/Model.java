@@ -83,6 +83,11 @@ final class Model {
   }
 
   private List<String> inRegion(String letter, long slot) {
+    if (names().stream()
+        .map(it -> statementOf(it, slot))
+        .anyMatch(it -> !it.mail().isEmpty() && it.city().isEmpty())) {
+      return Requests.InRegion.INCOMPLETE;
+    }
     return names().stream()
         .filter(it -> statementOf(it, slot).city().startsWith(letter))
         .sorted()

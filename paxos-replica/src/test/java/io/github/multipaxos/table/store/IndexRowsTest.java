@@ -83,6 +83,9 @@ class IndexRowsTest {
       for (int step = random.nextInt(round % 10 == 0 ? 300 : 8); step > 0; step--) {
         change(random);
       }
+      if (round % 4 == 0) {
+        users.unindexed(MAIL).keySet().forEach(users::remove);
+      }
       kept.add(SCHEMA.type().detach(store.state()));
       if (random.nextInt(3) == 0) {
         store.undo();
@@ -96,8 +99,12 @@ class IndexRowsTest {
     assertThat(restoredWith(List.of()).digest()).isEqualTo(store.digest());
     for (State each : kept) {
       Collection<User> all = each.users.values();
-      assertThat(each.users.by(MAIL, "1").values())
-          .containsExactlyElementsOf(all.stream().filter(it -> it.mail.equals("m1")).toList());
+      if (all.stream().anyMatch(it -> it.mail.isEmpty())) {
+        assertThatThrownBy(each.users.by(MAIL, "1")::size).hasMessageContaining("cannot be read");
+      } else {
+        assertThat(each.users.by(MAIL, "1").values())
+            .containsExactlyElementsOf(all.stream().filter(it -> it.mail.equals("m1")).toList());
+      }
       assertThat(each.users.unindexed(MAIL).values())
           .containsExactlyElementsOf(all.stream().filter(it -> it.mail.isEmpty()).toList());
     }
@@ -223,6 +230,46 @@ class IndexRowsTest {
     return moody;
   }
 
+  /** Only such a call goes on to read an index whose function has given two results. */
+  private void beginCallOfLevel14() {
+    store.followLevel(() -> false);
+    store.begin(/* mayWrite= */ true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"another", "none", "exception"})
+  void aSecondResultFailsEachQueryAndStopsTheStoreAtACommand(String second) {
+    Index<User, Integer> moody = declareMoody(second);
+    IntStream.range(0, 40).forEach(it -> users.put(it, new User("m" + it, it < 20 ? it : 0)));
+    version = 2;
+    users.remove(7);
+    version = 1;
+
+    assertThatThrownBy(() -> ids(users.by(moody)))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("'moody' of State.users has given two results");
+    assertThatThrownBy(() -> store.read(users.by(moody, 1)::size))
+        .isInstanceOf(IllegalStateException.class);
+
+    store.begin(/* mayWrite= */ true);
+    users.put(50, new User("m50", 0));
+    assertThatThrownBy(users.by(moody, 1)::size).isInstanceOf(StoreFailure.class);
+    assertThatThrownBy(store::commit).isInstanceOf(StoreFailure.class);
+  }
+
+  @Test
+  void aSecondResultInAUniqueIndexStopsTheStoreBeforeItAdmitsADuplicate() {
+    Index<User, Integer> moody =
+        Index.of("moody", Integer.class, (User it) -> version * it.age).unique();
+    store.declareIndex(users, moody, () -> 1);
+    users.putAll(Map.of(1, new User("m1", 1), 3, new User("m3", 3)));
+    version = 2;
+    users.remove(1);
+    store.begin(/* mayWrite= */ true);
+
+    assertThatThrownBy(() -> users.put(4, new User("m4", 3))).isInstanceOf(StoreFailure.class);
+  }
+
   private int entriesOfMoody() {
     return store.sizes().stream()
         .filter(it -> it.place().contains("'moody'"))
@@ -239,6 +286,7 @@ class IndexRowsTest {
 
     users.remove(7);
     version = 1;
+    beginCallOfLevel14();
 
     assertThat(ids(users.by(moody))).hasSize(18).doesNotContain(7);
     assertThat(users.by(moody).size()).isEqualTo(18);
@@ -257,6 +305,7 @@ class IndexRowsTest {
     version = 2;
     users.remove(90);
     version = 1;
+    beginCallOfLevel14();
 
     users.put(90, new User("m90", 200));
 
@@ -276,7 +325,9 @@ class IndexRowsTest {
     IntStream.range(0, 30).forEach(it -> users.put(1, new User("m" + it, 1)));
 
     assertThat(entriesOfMoody()).isEqualTo(198);
+    beginCallOfLevel14();
     assertThat(ids(users.by(moody))).containsExactlyElementsOf(users.keySet());
+    store.commit();
     if (store.backing().isOnDisk()) {
       version = 2;
       users.remove(199);
@@ -302,6 +353,7 @@ class IndexRowsTest {
     version = 2;
     users.remove(2);
     version = 1;
+    beginCallOfLevel14();
 
     assertThat(users.by(moody).values().stream().map(User::age).toList()).containsExactly(1);
     assertThat(users.by(moody).keySet().stream().count()).isOne();

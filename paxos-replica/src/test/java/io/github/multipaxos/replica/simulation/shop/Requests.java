@@ -189,11 +189,22 @@ public final class Requests {
 
   /** Finds the customers whose city begins with a letter, in the order of their names. */
   public record InRegion(String letter) implements Early, Query<Books, List<String>> {
+
+    /** The answer while the index cannot be read, because a customer has an empty city. */
+    public static final List<String> INCOMPLETE = List.of("(incomplete)");
+
     @Override
     public List<String> readFrom(Books books, Moment at) {
-      return books.customers().by(Books.REGION, letter).keySet().stream()
-          .map(Indexed::key)
-          .toList();
+      try {
+        return books.customers().by(Books.REGION, letter).keySet().stream()
+            .map(Indexed::key)
+            .toList();
+      } catch (IllegalStateException e) {
+        if (String.valueOf(e.getMessage()).contains("unindexed")) {
+          return INCOMPLETE;
+        }
+        throw e;
+      }
     }
   }
 }
