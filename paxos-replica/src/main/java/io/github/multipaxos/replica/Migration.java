@@ -17,6 +17,13 @@ public interface Migration<K, V> {
    * own table throws an {@link IllegalStateException}. {@link
    * io.github.multipaxos.table.Table#hasMigrated} is already true for its key.
    *
+   * <p>It must read a row before it replaces it, if a command, a timer or {@code onSessionEnd} has
+   * written that row since the version became active. Otherwise the {@code put} throws an {@link
+   * IllegalStateException}, unless it changes nothing. A lookup of the key counts as a read, and so
+   * does any scan of its table, but not the result of the {@code put}. A removal is always allowed.
+   * The rule exempts a command that got false from {@code hasMigrated}, and wrote a row that the
+   * migration had yet to reach.
+   *
    * <p>The leader also calls it in a trial, which it undoes, to learn how many rows fit into a
    * step. So a function that never returns can hang one leader after the other before any step has
    * reached that row. Restart those members with a release that repairs it.

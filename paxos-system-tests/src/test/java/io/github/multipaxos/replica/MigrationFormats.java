@@ -80,7 +80,39 @@ public final class MigrationFormats {
             .example(
                 "snapshot",
                 () -> Values.bytesOf(filledAfterVersionTwo().snapshot()),
-                MigrationFormats::readEmptyVersion));
+                MigrationFormats::readEmptyVersion),
+        new Format("newer-rows")
+            .example(
+                "snapshot",
+                () -> Values.bytesOf(withNewerRow().snapshot()),
+                MigrationFormats::waitAtNewerRow));
+  }
+
+  /** A command has written the length of the second note, which no migration has reached. */
+  private static ServedMachine<State, Object, Object> withNewerRow() {
+    var notes =
+        served(
+            new Notes() {
+              @Override
+              public Integer apply(String words, Moment at) {
+                return at.commandVersion() == 1
+                    ? super.apply(words, at)
+                    : state().lengths().merge(words, 7, Integer::sum);
+              }
+            });
+    notes.apply("a bb ccc", at(1, 1));
+    notes.apply("bb", at(2, 2));
+    return notes;
+  }
+
+  private static void waitAtNewerRow(byte[] snapshot) throws IOException {
+    Notes machine = new Notes();
+    var notes = served(machine);
+    notes.restore(new ByteArrayInputStream(snapshot));
+
+    notes.apply(new MigrationStep(NOTES, 2, 5), at(3, 2));
+
+    assertThat(machine.state().lengths().toString()).isEqualTo("{a=1, bb=7}");
   }
 
   /** The state was empty at version 2, so the first migration has nothing to do. */

@@ -9,6 +9,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.types.ValueText;
+import io.github.multipaxos.table.store.NewerRowException;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.time.Duration;
@@ -47,6 +48,9 @@ public final class MigrationWatch {
 
     /** Says what has failed, without the exception's message, which may quote a whole row. */
     public String problem() {
+      if (key != null && failure instanceof NewerRowException) {
+        return "its function fails for the row " + quoted(key) + ": " + failure.getMessage();
+      }
       return (key == null
               ? "a step fails with a "
               : "its function fails for the row " + quoted(key) + " with a ")

@@ -10,6 +10,7 @@ import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -26,12 +27,13 @@ import org.jspecify.annotations.Nullable;
 public final class MigrationCursors {
 
   /**
-   * The hidden components, whose names and types are stored. The second does not count in the
-   * digest, because a release without migrations does not write it.
+   * The hidden components, whose names and types are stored. Only the first counts in the digest,
+   * because a release without migrations does not write the others.
    */
   record Tables(
       @StoredName(MigrationName.TABLE) Table<PaxosMigration, PaxosCursor> migrations,
-      @StoredName("paxos:empty") Cell<PaxosEmpty> empty) {}
+      @StoredName("paxos:empty") Cell<PaxosEmpty> empty,
+      @StoredName("paxos:newer") Table<NewerRows.PaxosRow, List<PaxosMigration>> newer) {}
 
   /**
    * The highest command version at which a request has found the state empty, and the slot of that
@@ -63,10 +65,13 @@ public final class MigrationCursors {
   private volatile int emptyVersion = 1;
   private final Map<MigrationName, Slot> declared = new LinkedHashMap<>();
   private volatile SortedMap<MigrationName, PaxosCursor> begun = Collections.emptySortedMap();
+  private final NewerRows newer;
+  private int commandVersion;
   private boolean isChanged;
 
   @SuppressWarnings("unchecked") // the slots are those of the components of Tables
-  MigrationCursors(Slot hidden, Slot emptyRow) {
+  MigrationCursors(Slot hidden, Slot emptyRow, NewerRows newer) {
+    this.newer = newer;
     this.hidden = hidden;
     this.emptyRow = emptyRow;
     this.empty = (Cell<PaxosEmpty>) emptyRow.view();
@@ -75,6 +80,23 @@ public final class MigrationCursors {
   /** Returns the version up to which migrations have nothing to do. Called by any thread. */
   public int emptyVersion() {
     return emptyVersion;
+  }
+
+  /** Says which command version a call has, before that writes. */
+  public void setCommandVersion(int version) {
+    if (version != commandVersion) {
+      commandVersion = version;
+      watchRunning();
+    }
+  }
+
+  private void watchRunning() {
+    newer.watch(
+        declared.keySet().stream()
+            .filter(it -> it.version() <= commandVersion)
+            .filter(it -> !begun.containsKey(it) || !begun.get(it).isFinished())
+            .sorted()
+            .toList());
   }
 
   /** Notes that the state is empty at a command version. Called within a call that may write. */
@@ -140,6 +162,7 @@ public final class MigrationCursors {
       next = rows.advance() ? rows.key() : null;
       table.setPending(name.version(), new PendingKeys(true, next, end));
       table.allowOnly(key);
+      newer.setMigrating(name);
       try {
         if (!migrate.test(key, () -> table.format().decodeValue(value))) {
           next = key;
@@ -147,6 +170,7 @@ public final class MigrationCursors {
         }
       } finally {
         table.allowOnly(null);
+        newer.setMigrating(null);
       }
     }
     put(name, table, earlier + done, total, next, end, slot);
@@ -165,6 +189,7 @@ public final class MigrationCursors {
    * deleted key behind. Called at the end of a call that is kept.
    */
   void beforeCommit() {
+    newer.beforeCommit();
     if (isChanged || declared.isEmpty()) { // A step leaves bounds that have rows.
       return;
     }
@@ -194,6 +219,9 @@ public final class MigrationCursors {
       @Nullable Object next,
       @Nullable Object end,
       long slot) {
+    if ((next == null || end == null) && slot > 0) {
+      newer.onFinished(name);
+    }
     hidden.put(
         new PaxosMigration(name.version(), name.table()),
         next == null || end == null
@@ -220,6 +248,7 @@ public final class MigrationCursors {
 
   /** Called when a call has been kept or undone. */
   void afterCall() {
+    newer.afterCall();
     if (isChanged) {
       reload();
       isChanged = false;
@@ -250,5 +279,6 @@ public final class MigrationCursors {
     declared.forEach(
         (name, table) -> table.setPending(name.version(), pendingOf(all.get(name), table)));
     begun = Collections.unmodifiableSortedMap(all);
+    watchRunning();
   }
 }

@@ -6,10 +6,12 @@ import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.tree.Tree;
+import io.github.multipaxos.wrapper.MigrationName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +43,13 @@ final class Slot implements Place {
   /** While the function of a migration runs, the only key that it may write. */
   private @Nullable Object migratingKey;
 
+  /** Learns of reads and writes while any migration runs. */
+  private @Nullable NewerRows newer;
+
   private boolean hasRemoved;
+
+  /** Whether the present call has changed the rows. It is set with the lock. */
+  private boolean hasChanged;
 
   private final RecentRows recent;
 
@@ -101,6 +109,10 @@ final class Slot implements Place {
     }
   }
 
+  void reportTo(@Nullable NewerRows newer) {
+    this.newer = newer;
+  }
+
   /** Refuses every write but that of one key; null ends this. */
   void allowOnly(@Nullable Object key) {
     migratingKey = key;
@@ -119,15 +131,43 @@ final class Slot implements Place {
   }
 
   @Override
+  public boolean isInEarlierCall() {
+    return access.isInEarlierCall();
+  }
+
+  @Override
+  public @Nullable PendingKeys pending(int version) {
+    return readable().pending().get(version);
+  }
+
+  @Override
+  public void onPendingAnswer(int version) {
+    NewerRows guard = newer;
+    if (guard != null) {
+      guard.onPendingAnswer(new MigrationName(version, part.name()));
+    }
+  }
+
+  @Override
   public Rows rows() {
+    Rows present = readable();
+    onRead(null);
+    return present;
+  }
+
+  private Rows readable() {
     if (access.checkRead(part.place())) {
       journal.repair();
       return rows;
     }
+    boolean isStray = access.isStray();
     Rows version = shared;
-    if (version == null) {
+    if (version == null || isStray) {
       synchronized (journal) {
-        version = rows.fork();
+        if (isStray && hasChanged) {
+          access.onStrayRead(part.place());
+        }
+        version = Objects.requireNonNullElseGet(shared, rows::fork);
         shared = version;
       }
     }
@@ -136,7 +176,16 @@ final class Slot implements Place {
 
   @Override
   public byte @Nullable [] bytesOf(Object key) {
-    return access.checkRead(part.place()) ? find(key).found() : rows().bytesOf(key);
+    Tree.Position at = access.checkRead(part.place()) ? find(key) : readable().find(key);
+    onRead(at.key());
+    return at.found();
+  }
+
+  private void onRead(@Nullable Object key) {
+    NewerRows guard = newer;
+    if (guard != null) {
+      guard.onRead(this, key);
+    }
   }
 
   private Tree.Position find(Object key) {
@@ -188,6 +237,11 @@ final class Slot implements Place {
     } else if (migratingKey == null) { // A migration may rewrite its row of an outbox.
       checkPut(at.key());
     }
+    boolean isCaller = access.isCaller();
+    NewerRows guard = isCaller ? newer : null;
+    if (guard != null) {
+      guard.beforeWrite(this, at, value);
+    }
     List<IndexRows> indexes = rows.indexes();
     IndexRows.Move[] moves = indexes.isEmpty() ? NO_MOVES : new IndexRows.Move[indexes.size()];
     boolean sharesValues = moves.length > 1 && format.isImmutable();
@@ -204,6 +258,7 @@ final class Slot implements Place {
       } else {
         beforeChange();
       }
+      hasChanged = isCaller;
       journal.beginWrite(rows);
       rows.set(at, value, journal);
       for (int i = 0; i < moves.length; i++) {
@@ -211,6 +266,9 @@ final class Slot implements Place {
         indexes.get(i).checkSize(rows.size());
       }
       journal.endWrite();
+    }
+    if (guard != null) {
+      guard.afterWrite(this, at.key(), /* isRemoval= */ value == null);
     }
     return at.found();
   }
@@ -263,6 +321,7 @@ final class Slot implements Place {
     synchronized (journal) {
       journal.repair();
       beforeChange();
+      hasChanged = isCaller;
       journal.beginWrite(rows);
       for (CountedTree tree : rows.trees()) {
         tree.clear(journal);
@@ -271,6 +330,9 @@ final class Slot implements Place {
       if (!isCaller) {
         journal.commit();
       }
+    }
+    if (isCaller && newer != null) {
+      newer.afterClear(this);
     }
   }
 
@@ -289,6 +351,7 @@ final class Slot implements Place {
   /** Forgets what a call has found, so that the heap need not keep what that call has removed. */
   void afterCall() {
     hasRemoved = false;
+    hasChanged = false;
     migratingKey = null;
     recent.clear();
   }

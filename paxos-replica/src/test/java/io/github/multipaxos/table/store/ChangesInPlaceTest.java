@@ -143,7 +143,8 @@ class ChangesInPlaceTest {
   }
 
   @Test
-  void anUnrelatedThreadSeesWholeWritesCannotWriteAndIsNamed() throws Exception {
+  void belowLevel15AnUnrelatedThreadSeesWholeWritesCannotWriteAndIsNamed() throws Exception {
+    store.followLevel(() -> false);
     FutureTask<?> reader =
         new FutureTask<>(
             () -> {
@@ -158,6 +159,7 @@ class ChangesInPlaceTest {
               return null;
             });
     store.begin(/* mayWrite= */ true);
+    state.rows.put(key(0), 1L);
 
     new Thread(reader, "http-7").start();
     while (!reader.isDone()) {
@@ -167,10 +169,30 @@ class ChangesInPlaceTest {
 
     reader.get();
     assertLikeARestoredStore();
-    assertThat(store.findings())
-        .singleElement()
-        .asString()
-        .contains("'http-7' has read State.rows");
+    assertThat(store.findings()).singleElement().asString().contains("'http-7' reads State.rows");
+  }
+
+  @Test
+  void anUnrelatedThreadNeverSeesARowThatMayBeUndone() throws Exception {
+    store.begin(/* mayWrite= */ true);
+    assertThat(readOnAnotherThread().get()).isZero();
+
+    state.rows.put(key(0), 7L);
+    assertThat(IntStream.range(0, ROWS).parallel().allMatch(it -> state.rows.get(key(0)) == 7))
+        .isTrue();
+
+    assertThatThrownBy(readOnAnotherThread()::get)
+        .hasMessageContainingAll("'http-7' reads State.rows", "Replica.read");
+    store.undo();
+    store.begin(/* mayWrite= */ true);
+    assertThat(readOnAnotherThread().get()).isZero();
+    assertThat(store.findings()).isEmpty();
+  }
+
+  private FutureTask<Long> readOnAnotherThread() {
+    FutureTask<Long> reader = new FutureTask<>(() -> state.rows.get(key(0)));
+    new Thread(reader, "http-7").start();
+    return reader;
   }
 
   @Test
