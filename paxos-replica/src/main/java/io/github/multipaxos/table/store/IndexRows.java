@@ -209,7 +209,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     }
     Object to =
         value == null ? null : function.valueOf(value, after, table, /* hasPassed= */ false);
-    if (to != null && hasNull(to) && table.isInEarlierCall() && function.isUniqueNow()) {
+    if (to != null && function.isUniqueNow() && table.isInEarlierCall() && hasNull(to)) {
       function.valuesWithoutNulls().checked(to); // It throws.
     }
     if (to != null && !isSame(from, to) && function.isUniqueNow()) {
@@ -287,7 +287,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     CountedTree tree = treeOf(value);
     tree.set(at, null, journal);
     tree.add(-bytesOf(value), tree.sum() > 0 && has(value) ? -1 : 0);
-    tree.addKey(hasNull(value) ? -1 : 0);
+    tree.addKey(tree.keySum() > 0 && hasNull(value) ? -1 : 0);
   }
 
   /** A stale entry on disk has no value to look at, so the count of nulls may stay too high. */
