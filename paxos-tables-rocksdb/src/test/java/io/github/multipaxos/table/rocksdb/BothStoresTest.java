@@ -57,6 +57,15 @@ class BothStoresTest {
   }
 
   private static Object read(State state, Random random) {
+    try {
+      return readAny(state, random);
+    } catch (IllegalStateException e) {
+      assertThat(e).hasMessageContaining("unindexed(…)");
+      return e.getCause().getMessage();
+    }
+  }
+
+  private static Object readAny(State state, Random random) {
     var indexed = state.rows().by(Disk.FIRST);
     return switch (random.nextInt(9)) {
       case 0 -> state.rows().get(any(random));
@@ -113,6 +122,7 @@ class BothStoresTest {
   private static List<Object> transact(Store<State> store, List<State> kept, long seed) {
     Random random = new Random(seed);
     List<Object> answers = new ArrayList<>();
+    store.followLevel(() -> seed % 4 == 0); // Below level 15, a call reads an incomplete index.
     store.begin(/* mayWrite= */ true);
     IntStream.range(0, random.nextInt(5)).forEach(it -> change(store, random, answers));
     if (random.nextInt(4) == 0) {
