@@ -79,13 +79,13 @@ public final class NodeWarning {
    *
    * <ul>
    *   <li>A part of the state would be different after a restart.
-   *   <li>An index lacks rows for which its function throws or gives two results, or a unique one
+   *   <li>An index cannot be read because its function throws or gives two results, or a unique one
    *       needs a command version that the state machine lacks.
-   *   <li>Another thread has read the tables during a call.
+   *   <li>Below level 15, another thread has read the changes of a call, or commands miss rows
+   *       whose indexed value has a null component.
    *   <li>The maps or sets in the state iterate in a different order than on other replicas, or
    *       than before a restart.
-   *   <li>A table is delivered as an outbox, but the state machine does not declare it as one.
-   *   <li>The only voting replica has restored a snapshot or applied its log again, and reached a
+   *   <li>A member in development has restored a snapshot or applied its log again, and reached a
    *       different state than before.
    * </ul>
    */
@@ -99,8 +99,9 @@ public final class NodeWarning {
   public static final String OLD_DUPLICATES = "OLD_DUPLICATES";
 
   /**
-   * The node has yet to found or join its cluster, waits for the cluster's upgrade, or its host has
-   * found two histories of it, so the node is not ready. The message says what it waits for.
+   * The node has yet to found or join its cluster, waits for the cluster's upgrade or for the first
+   * comparison of its state, or its host has found two histories of it, so the node is not ready.
+   * The message says what it waits for.
    */
   public static final String NOT_JOINED = "NOT_JOINED";
 

@@ -88,7 +88,8 @@ final class StateExaminer extends CodecAccess {
                         Declared.of(key),
                         place,
                         TypeResolver.ofTables(new TableTypes(raw, empty), converters),
-                        List.of())),
+                        List.of(),
+                        /* isIndexed= */ true)),
         further.stream().map(it -> it.stream().map(StateExaminer::partFor).toList()).toList(),
         CborState.ofTables(raw, whole, converters),
         new Schema.FurtherNames() {
@@ -96,7 +97,9 @@ final class StateExaminer extends CodecAccess {
           public CborState<Object[]> add(
               CborState<Object[]> snapshots, String table, IndexRule index) {
             TypeResolver own = TypeResolver.ofTables(new TableTypes(raw, empty), converters);
-            Keys order = TableTypes.keys(Declared.of(index.type()), index.name(), own, List.of());
+            Keys order =
+                TableTypes.keys(
+                    Declared.of(index.type()), index.name(), own, List.of(), /* isIndexed= */ true);
             StoredType value = own.resolve(index.type(), index.name());
             return add(snapshots, TypeNames.ofIndex(table, index.name(), value, order));
           }

@@ -147,7 +147,7 @@ final class TableTypes {
       throw rejected(place, "it has no type arguments; add them, as in Table<String, Long>");
     }
     Declared key = kind == Kind.CELL ? Declared.of(Boolean.class) : arguments.get(0);
-    Keys keys = keys(key, place, resolver, List.of());
+    Keys keys = keys(key, place, resolver, List.of(), /* isIndexed= */ false);
     if (Secrets.areIn(resolver.resolve(key, place))) {
       throw rejected(
           place,
@@ -192,8 +192,10 @@ final class TableTypes {
    * Returns the order of a key.
    *
    * @param outer the records of which this key is a component
+   * @param isIndexed whether it is the value of an index, whose components may be null
    */
-  static Keys keys(Declared key, String place, TypeResolver resolver, List<Class<?>> outer) {
+  static Keys keys(
+      Declared key, String place, TypeResolver resolver, List<Class<?>> outer, boolean isIndexed) {
     Class<?> type = MethodType.methodType(key.raw()).wrap().returnType();
     if (SCALAR_KEYS.contains(type) || type.isEnum()) {
       return new Keys(type);
@@ -219,14 +221,14 @@ final class TableTypes {
     within.add(type);
     List<Keys.Part> parts = new ArrayList<>();
     for (RecordField field : record.components()) {
-      if (field.element().isDeclared()) {
+      if (field.element().isDeclared() && !isIndexed) {
         throw rejected(
             field.place(),
             "a part of a key cannot be null; use a value such as \"\" or 0 for none");
       }
       Declared part = Declared.of(field.accessor().getGenericReturnType(), null, key.variables());
-      parts.add(
-          new Keys.Part(it -> partOf(field, it), keys(part, field.place(), resolver, within)));
+      Keys order = keys(part, field.place(), resolver, within, isIndexed);
+      parts.add(new Keys.Part(it -> partOf(field, it), order, it -> field.valueIn(it, null)));
     }
     return new Keys(
         type, parts, values -> record.create(values, new ValuePath("use a key of", type)));

@@ -101,6 +101,7 @@ public interface Table<K, V> extends NavigableMap<K, V> {
    *     components of one that is a record; or nothing, for all rows of the index
    * @throws IllegalArgumentException if the state machine has not declared the index for this
    *     table, or if its values cannot begin in this way
+   * @throws IllegalStateException from each read of the view, while a row is {@link #unindexed}
    * @throws UnsupportedOperationException if this is a range or another view
    */
   default <I> Table<Indexed<I, K>, V> by(Index<? super V, I> index, Object... prefix) {

@@ -111,10 +111,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Other threads</h2>
  *
- * <p>A parallel stream may read tables, but must not change them. If another thread reads them
- * during a call, the replica warns {@code UNSAFE_STATE} until it restarts, and logs the stack trace
- * of the first such read. It does not notice a thread of a {@code ForkJoinPool}, because that could
- * belong to a parallel stream.
+ * <p>A parallel stream may read tables, but must not change them. Any other thread gets an {@link
+ * IllegalStateException} between two calls, and for a table that the present call has changed. The
+ * replica cannot refuse the latter to a thread of a {@code ForkJoinPool}, because that could belong
+ * to a parallel stream.
  *
  * <h2>How results are copied</h2>
  *

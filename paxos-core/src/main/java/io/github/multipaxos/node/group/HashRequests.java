@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Brings the next comparison of the states forward while answers wait for it (rule L21). A note
- * has all replicas hash one slot. Reads then make the leader send the heartbeats that collect those
+ * Brings the next comparison of the states forward while answers wait for it (rule L21). A note has
+ * all replicas hash one slot. Reads then make the leader send the heartbeats that collect those
  * hashes, and pass on that of the majority. Called by the protocol thread.
  */
 final class HashRequests {

@@ -1,8 +1,8 @@
 package io.github.multipaxos.node.group;
 
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.apply.HeldAnswers;
@@ -145,8 +145,7 @@ final class Probation {
   private boolean isAlone(long tick) {
     RelayTransport peers = host.links().relays();
     boolean isAble =
-        isMajority(
-            it -> isSelf(it) || (peers.reaches(it) && IN_STEP.contains(heard().lagOf(it))));
+        isMajority(it -> isSelf(it) || (peers.reaches(it) && IN_STEP.contains(heard().lagOf(it))));
     if (isAble || ableTick < 0 || !core.servingLeader().equals(leader)) {
       leader = core.servingLeader();
       ableTick = tick;

@@ -108,7 +108,13 @@ record Echo(
       return Optional.empty();
     }
     return Optional.of(
-            new Progress(in.getLong(), in.getLong(), in.get() != 0, in.getLong(), rateIn(in), in.remaining() < Integer.BYTES ? 0 : in.getInt()))
+            new Progress(
+                in.getLong(),
+                in.getLong(),
+                in.get() != 0,
+                in.getLong(),
+                rateIn(in),
+                in.remaining() < Integer.BYTES ? 0 : in.getInt()))
         .filter(it -> it.commands() >= 0 && it.behindNanos() >= 0 && it.snapshotSlot() >= 0);
   }
 

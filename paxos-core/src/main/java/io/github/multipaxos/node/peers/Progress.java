@@ -12,7 +12,12 @@ package io.github.multipaxos.node.peers;
  * @param release the id of the release that it runs (rule L21); 0 if it does not say
  */
 public record Progress(
-    long commands, long behindNanos, boolean hasCaughtUp, long snapshotSlot, double possibleRate, int release) {
+    long commands,
+    long behindNanos,
+    boolean hasCaughtUp,
+    long snapshotSlot,
+    double possibleRate,
+    int release) {
 
   /**
    * The progress of one process at one time.

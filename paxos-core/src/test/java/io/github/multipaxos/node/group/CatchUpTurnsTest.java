@@ -12,7 +12,8 @@ class CatchUpTurnsTest {
   private final CatchUpTurns turns = new CatchUpTurns(1);
 
   private boolean paces(int member, long bootId, boolean hasCaughtUp, long now) {
-    Progress.Report report = new Progress.Report(bootId, 0, new Progress(0, 0, hasCaughtUp, 0, 0, 0));
+    Progress.Report report =
+        new Progress.Report(bootId, 0, new Progress(0, 0, hasCaughtUp, 0, 0, 0));
     return turns.paces(NodeId.of(member), new ApplyRate(report, 2), true, false, now);
   }
 

@@ -86,7 +86,8 @@ class EchoTest {
   void thePossibleRateFollowsTheProgressAndIsUnknownIfItIsImpossible() {
     String progress = SAMPLE + "0000000000000007" + "0000000000000008" + "01" + "0000000000000009";
     Echo echo =
-        new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9, 2.5, 0)));
+        new Echo(
+            1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9, 2.5, 0)));
 
     assertThat(bodyOf(echo)).isEqualTo(carrying(progress + "4004000000000000" + "00000000"));
     assertThat(Echo.of(carrying(progress + "4004000000000000"))).contains(echo);

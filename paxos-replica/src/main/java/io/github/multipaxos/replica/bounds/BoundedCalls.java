@@ -46,6 +46,7 @@ public final class BoundedCalls {
    */
   public void attach(Calls node, boolean interruptsRequests) {
     this.node = node;
+    store.followLevel(node::isLossless);
     this.interruptsRequests = interruptsRequests;
   }
 

@@ -320,6 +320,7 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
         throw new IllegalStateException("a snapshot cannot be restored: " + e.getMessage(), e);
       }
       compareIndexes(fresh);
+      tables().ifPresent(own -> List.of(served, used).forEach(own::shareLevelWith));
       twin = served;
       stepsLeft = types.state().size(served.runner().state(), Long.MAX_VALUE) / ENTRIES_PER_STEP;
     }

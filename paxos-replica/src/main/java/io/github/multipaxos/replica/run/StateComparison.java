@@ -276,7 +276,9 @@ public final class StateComparison<S> implements Sampler {
   /** An application's own digest may leave out what rightly differs, so its state has no sums. */
   @Override
   public void keepSums(Function<String, Optional<ComponentSums>> ofTable) {
-    sums = new StateSums(isOfTheLibrary() ? ofTable.apply(TableValues.WHOLE_STATE).orElse(null) : null);
+    sums =
+        new StateSums(
+            isOfTheLibrary() ? ofTable.apply(TableValues.WHOLE_STATE).orElse(null) : null);
   }
 
   @Override

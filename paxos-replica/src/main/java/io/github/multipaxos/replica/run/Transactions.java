@@ -224,6 +224,7 @@ public final class Transactions<S> {
   /** Must precede each call that may write, because uniqueness follows the version (rule IX5). */
   void setMoment(Moment at) {
     commandVersion = at.commandVersion();
+    store.migrations().setCommandVersion(commandVersion);
   }
 
   @SuppressWarnings("ReferenceEquality") // empty components are equal

@@ -300,7 +300,9 @@ final class Rows implements StoredRows, Place {
     ComponentSums sums = none;
     if (size() > 0) {
       for (Tree.Cursor row = tree().scan(KeyRange.ALL, false); row.advance(); ) {
-        sums = sums.after(RowHash.add(seed, format.encodeKey(row.key())), null, format.hashed(row.value()));
+        sums =
+            sums.after(
+                RowHash.add(seed, format.encodeKey(row.key())), null, format.hashed(row.value()));
       }
     }
     byKey.setComponents(sums);
@@ -356,7 +358,11 @@ final class Rows implements StoredRows, Place {
     byKey.addKey((value == null ? 0 : ofKey) - (old == null ? 0 : ofKey));
     ComponentSums sums = byKey.components();
     if (sums != null) {
-      byKey.setComponents(sums.after(ofKey, old == null ? null : format.hashed(old), value == null ? null : format.hashed(value)));
+      byKey.setComponents(
+          sums.after(
+              ofKey,
+              old == null ? null : format.hashed(old),
+              value == null ? null : format.hashed(value)));
     }
     if (old != null) {
       byKey.add(-overhead - old.length, -hashOf(ofKey, old));

@@ -126,9 +126,11 @@ public final class Store<S> {
     }
     slots.sort(Comparator.comparing(it -> it.part().name()));
     deadlines = slots.stream().filter(it -> it.view() instanceof Deadlines).toList();
-    ofMigrations = hidden.subList(hidden.size() - 2, hidden.size());
+    ofMigrations = hidden.subList(hidden.size() - 3, hidden.size());
     sized = slots.stream().filter(it -> !ofMigrations.contains(it)).toArray(Slot[]::new);
-    migrations = new MigrationCursors(ofMigrations.get(0), ofMigrations.get(1));
+    List<Slot> own = slots.stream().filter(it -> !hidden.contains(it)).toList();
+    NewerRows newer = new NewerRows(ofMigrations.get(2), own, access, journal);
+    migrations = new MigrationCursors(ofMigrations.get(0), ofMigrations.get(1), newer);
     state = schema.create().apply(Arrays.copyOf(views, schema.parts().size()));
   }
 
@@ -191,6 +193,7 @@ public final class Store<S> {
             description,
             schema.keys().apply(rule.type(), description),
             slot.format().plain(),
+            slot.part(),
             access,
             commandVersion));
     if (!indexed.contains(slot)) {
@@ -330,6 +333,15 @@ public final class Store<S> {
   @SuppressWarnings("ReferenceEquality") // empty tables are equal
   private @Nullable Slot slotOf(Object component) {
     return slots.stream().filter(it -> it.view() == component).findAny().orElse(null);
+  }
+
+  /** Sets what says whether the present slot has the rules of level 15. */
+  public void followLevel(BooleanSupplier isLossless) {
+    access.followLevel(isLossless);
+  }
+
+  public boolean isLossless() {
+    return access.isLossless();
   }
 
   /** Says whether a replica runs the machine, so that only its calls may use the state. */

@@ -236,7 +236,8 @@ class NewReleaseTest {
     start(2, new WithFee());
     CompletableFuture<Void> ready = cluster.node(2).whenReady();
 
-    driver.await(() -> cluster.node(2).details().warnings().toString().contains("has been compared"));
+    driver.await(
+        () -> cluster.node(2).details().warnings().toString().contains("has been compared"));
 
     assertThat(cluster.node(2).details().health().isReady()).isFalse();
     assertThat(ready).isNotDone();

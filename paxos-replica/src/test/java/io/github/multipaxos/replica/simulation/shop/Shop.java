@@ -134,7 +134,11 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
     state().outbox().put(state().keys().next(at), new Requests.Booking(name, amount));
     long balance = Math.addExact(state().centsOf(name), amount);
     state().setCents(name, balance);
-    publish("balance/" + name + "/", has(Mistake.MISREAD_EVENT) ? new Requests.Retyped.Changed(name, balance) : new Requests.Changed(name, balance));
+    publish(
+        "balance/" + name + "/",
+        has(Mistake.MISREAD_EVENT)
+            ? new Requests.Retyped.Changed(name, balance)
+            : new Requests.Changed(name, balance));
     return balance;
   }
 

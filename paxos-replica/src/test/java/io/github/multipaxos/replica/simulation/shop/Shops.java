@@ -20,7 +20,11 @@ final class Shops {
 
   /** Has renamed the town, and added the domain. */
   record Customer(
-      String mail, @StoredName("town") String city, String note, Optional<String> fax, Optional<String> domain)
+      String mail,
+      @StoredName("town") String city,
+      String note,
+      Optional<String> fax,
+      Optional<String> domain)
       implements Books.Person {}
 
   record Item(String name, String article) {}
@@ -148,7 +152,8 @@ final class Shops {
   }
 
   static class First extends Unmigrated<First.State, Requests.Early> {
-    record Customer(String mail, String town, String note, Optional<String> fax) implements Books.Person {
+    record Customer(String mail, String town, String note, Optional<String> fax)
+        implements Books.Person {
       @Override
       public String city() {
         return town;
