@@ -205,8 +205,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * changes: {@code () -> List.copyOf(orders)}, not {@code () -> orders}.
    *
    * <p>The future fails with the exception that the query threw, or with a {@link
-   * RejectedException} if the query was not run. With {@link Consistency#LEASE} the query may run
-   * twice; only the last result is used.
+   * RejectedException} if the query was not run. The query may run more than once with {@link
+   * Consistency#LEASE}, and while a new release is deployed; only one result is used.
    *
    * @param consistency how up to date the state must be
    * @param query reads the state; receives the last applied slot and the {@linkplain

@@ -248,17 +248,19 @@ enum KeyOrder {
    */
   static byte[][] sort(Element key, @Nullable Object[] entries, int width, ValuePath path) {
     byte[][] keys = encode(key, entries, width, path);
+    boolean isMarked = path.order() == ValuePath.Order.MARKED;
     Encoded[] sorted = new Encoded[keys.length];
     for (int i = 0; i < sorted.length; i++) {
-      sorted[i] = new Encoded(keys[i], i * width);
+      sorted[i] = new Encoded(isMarked ? OrderMarks.sorted(keys[i]) : keys[i], i * width);
     }
     Arrays.sort(sorted, (one, other) -> Arrays.compareUnsigned(one.bytes, other.bytes));
 
     @Nullable Object[] unsorted = entries.clone();
+    byte[][] unsortedKeys = keys.clone();
     for (int i = 0; i < sorted.length; i++) {
-      keys[i] = sorted[i].bytes;
+      keys[i] = unsortedKeys[sorted[i].index / width];
       System.arraycopy(unsorted, sorted[i].index, entries, i * width, width);
-      if (i > 0 && Arrays.equals(keys[i - 1], keys[i])) {
+      if (i > 0 && Arrays.equals(sorted[i - 1].bytes, sorted[i].bytes)) {
         throw sameContent(width, path);
       }
     }

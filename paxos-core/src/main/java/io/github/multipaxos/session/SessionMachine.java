@@ -23,6 +23,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -79,7 +80,7 @@ public final class SessionMachine<C, R>
     Set<String> names = resultCodec.names();
     this.resultNames = CodecNames.versionOf(names);
     this.answers =
-        Parts.of(resultCodec, AnswerSchema.class).orElse(AnswerSchema.of(names, Set.of()));
+        Parts.of(resultCodec, AnswerSchema.class).orElse(AnswerSchema.of(names, Collections.emptySet()));
     this.limits = limits;
     this.withoutSession = (exec, at) -> machine.apply(exec.command(), at);
     this.table = new SessionTable(limits);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Levels;
+import io.github.multipaxos.protocol.step.LevelRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -65,7 +66,7 @@ class NewGroupLevelTest {
     restartWithNextRelease("");
     addLate();
 
-    assertThat(levelOf("late")).isEqualTo(Versions.NEWEST_LEVEL);
+    assertThat(levelOf("late")).isEqualTo(LevelRules.SERVED);
   }
 
   @Test

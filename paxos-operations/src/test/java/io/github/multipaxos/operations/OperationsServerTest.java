@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.protocol.step.LevelRules;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -143,7 +144,7 @@ class OperationsServerTest {
       await().atMost(MAX_WAIT).until(() -> !get(server, "status").body().contains(waitsForNobody));
       assertThat(get(server, "status").body())
           .contains("\"upgradeWaitsFor\":[" + killed + "]")
-          .contains("\"versions\":{\"level\":" + Versions.NEWEST_LEVEL + ",\"commands\":1}")
+          .contains("\"versions\":{\"level\":" + LevelRules.SERVED + ",\"commands\":1}")
           .contains("\"supports\":{\"level\":" + Versions.NEWEST_LEVEL + ",\"commands\":2}");
       assertThat(get(server, "status.txt").body())
           .contains(

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,6 +100,23 @@ class ChangedRecordsTest {
       cluster.propose(1, accounts);
 
       assertStopsAndRollsBack(cluster, 3, "majority in the digest");
+    }
+  }
+
+  @Test
+  void aCanaryWithALargeStateAnswersNothingBeforeItsFirstSampleIsCompared() {
+    try (var cluster = cluster(15, 3)) {
+      cluster.propose(1, 1000);
+      cluster.rest();
+      cluster.node(3).snapshot().join();
+      cluster.stop(3);
+      cluster.propose(1, 1000);
+
+      cluster.start(3, () -> new Next(1));
+      var answer = cluster.replica(3).read(state -> state);
+
+      assertStopsAndRollsBack(cluster, 3, "majority in the digest");
+      assertThat(answer).isCompletedExceptionally();
     }
   }
 

@@ -10,6 +10,7 @@ import io.github.multipaxos.table.Table;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +48,20 @@ class RemediesTest {
     @Override
     public String apply(String command, Moment at) {
       return super.apply(command.toLowerCase(Locale.ROOT), at);
+    }
+  }
+
+  /** Its behaviour lies outside its classes, as if in another jar. */
+  static class Configured extends First {
+    private final UnaryOperator<String> rule;
+
+    Configured(UnaryOperator<String> rule) {
+      this.rule = rule;
+    }
+
+    @Override
+    public String apply(String command, Moment at) {
+      return super.apply(rule.apply(command), at);
     }
   }
 
@@ -106,15 +121,18 @@ class RemediesTest {
   /** Stops a member just after a command, before the replicas have compared its effect. */
   private static void stopAfterACommand(DrivenReplicas cluster, int id) {
     cluster.rest();
-    cluster.propose(id, "Ann");
+    cluster.propose(id == 3 ? 1 : 3, "Ann");
+    long slot = cluster.node(id == 3 ? 1 : 3).status().chosenSlot();
+    cluster.driver.await(() -> cluster.node(id).status().appliedSlot() >= slot);
     cluster.stop(id);
   }
 
-  @Test
-  void aCanaryIsRolledBackRightAfterItsFirstWrongCommand() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCanaryIsRolledBackRightAfterItsFirstWrongCommand(boolean hasOtherNames) {
     try (var cluster = new DrivenReplicas(3, First::new)) {
       cluster.rest();
-      cluster.start(3, WrongAndRaised::new);
+      cluster.start(3, hasOtherNames ? WrongAndRaised::new : Wrong::new);
       stopAfterACommand(cluster, 3);
 
       cluster.start(3, First::new);
@@ -124,12 +142,13 @@ class RemediesTest {
   }
 
   @Test
-  void aCanaryThatTheNamesDoNotShowIsToldWhichFileToDelete() {
-    try (var cluster = new DrivenReplicas(3, First::new)) {
-      cluster.start(3, Wrong::new);
+  void aCanaryThatNeitherNamesNorClassesShowIsToldWhichFileToDelete() {
+    try (var cluster = new DrivenReplicas(3, () -> new Configured(it -> it))) {
+      cluster.rest();
+      cluster.start(3, () -> new Configured(it -> it.toLowerCase(Locale.ROOT)));
       stopAfterACommand(cluster, 3);
 
-      cluster.start(3, First::new);
+      cluster.start(3, () -> new Configured(it -> it));
       cluster.rest();
 
       assertThat(cluster.failure(3).orElseThrow()).contains("fact-agreed on this member only");

@@ -349,7 +349,7 @@ class ReplicaTest {
   }
 
   @Test
-  void aSoleReplicaWhoseOwnDigestChangesWarnsAndGoesOn() {
+  void aSoleReplicaWhoseOwnDigestChangesStops() {
     class Salted extends Shop {
       private final long salt;
 
@@ -365,9 +365,8 @@ class ReplicaTest {
     machines = id -> new Salted(71);
     restartAloneWith(id -> new Salted(72));
 
-    assertThat(propose(new Deliver("pear", 1)).count()).isEqualTo(1);
-    assertThat(cluster.node(1).details().warnings())
-        .anyMatch(it -> it.message().contains("the replay of the log gives another state"));
+    assertThat(cluster.node(1).status().failure().orElseThrow())
+        .contains("the replay of the log gives another state", "digestOnlyVersion()");
   }
 
   @Test

@@ -193,22 +193,18 @@ class ResultTypesTest {
   }
 
   @Test
-  void aSoleMemberWithTheSameNamesOnlyWarnsBecauseItsResultsMayDifferInEveryProcess() {
+  void aSoleMemberWithTheSameNamesStopsAtOtherResults() {
     try (var cluster = new DrivenReplicas(1, Narrow::new)) {
       cluster.propose(1, new Narrow.Add(50));
       cluster.rest();
 
       cluster.start(1, Wrong::new);
       cluster.rest();
-      assertThat(cluster.warnings(1, NodeWarning.UNSAFE_STATE))
-          .singleElement()
-          .asString()
-          .contains("other results", "command version");
+      assertThat(cluster.failure(1).orElseThrow()).contains("in the results", "command version");
 
-      cluster.propose(1, new Narrow.Add(1));
-      cluster.node(1).snapshot().join();
+      cluster.start(1, Narrow::new);
       cluster.rest();
-      assertThat(cluster.warnings(1, NodeWarning.UNSAFE_STATE)).isEmpty();
+      assertThat(cluster.failed()).isEmpty();
     }
   }
 

@@ -70,9 +70,8 @@ class RowsTest {
       int small) {}
 
   record User(String card, String note) {
-    @Override
-    public String card() {
-      return "****" + card.substring(card.length() - 4);
+    User {
+      card = "****" + card.substring(card.length() - 4);
     }
   }
 

@@ -247,7 +247,9 @@ final class Requests<C, R> {
       int encoded = gate.endpoint().takeResultBytes();
       if (isWide
           && encoded > LARGE_RESULT_BYTES
-          && response.reply() instanceof SessionReply.Applied) {
+          && response.reply() instanceof SessionReply.Applied
+          // The size is that of a later result if the node has held this one back.
+          && response.slot() > gate.endpoint().node().status().appliedSlot()) {
         if (!load.largeResultBytes.take(encoded)) {
           return new SessionResponse<>(response.slot(), new SessionReply.ResultDropped<>());
         }

@@ -1,9 +1,10 @@
 package io.github.multipaxos.node.apply;
 
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * The answers that wait until the state from which they come has been compared (rule L21). Their
@@ -17,48 +18,18 @@ public final class HeldAnswers {
   /** The limit with which every answer waits. */
   public static final long NONE = -1;
 
-  /** For local reads, which a member also answers without a quorum. */
-  final Line local = new Line();
-
-  /** For the results of commands, and for the other reads. */
-  final Line ordered = new Line();
-
-  private final List<Line> lines = List.of(local, ordered);
+  private final Queue<Result> results = new ArrayDeque<>();
+  private final HeldReads reads = new HeldReads();
+  private final HeldReads localReads = new HeldReads();
   private final Runnable wakeProtocol;
   private final Runnable wakeApplier;
+  private volatile long limit = ALL;
+  private volatile long localLimit = ALL;
   private volatile long awaitedSlot;
   private volatile long hashNanos;
   private volatile boolean isDue;
 
-  private record Held(long slot, BooleanSupplier isPending, Runnable answer) {}
-
-  /** Answers that are given in their order. */
-  final class Line {
-    private final Queue<Held> held = new ArrayDeque<>();
-    private volatile long limit = ALL;
-
-    /** Returns whether an answer from the state after a slot must be {@linkplain #add added}. */
-    boolean holds(long slot) {
-      return slot > limit || !held.isEmpty();
-    }
-
-    void add(long slot, BooleanSupplier isPending, Runnable answer) {
-      while (!held.isEmpty() && !held.element().isPending.getAsBoolean()) {
-        held.remove(); // Its caller's time is over.
-      }
-      held.add(new Held(slot, isPending, answer));
-      if (slot <= limit) {
-        isDue = true;
-      }
-      await(slot);
-    }
-
-    private void release() {
-      while (!held.isEmpty() && held.element().slot <= limit) {
-        held.remove().answer.run();
-      }
-    }
-  }
+  private record Result(long slot, BooleanSupplier isPending, Runnable answer) {}
 
   HeldAnswers(Runnable wakeProtocol, Runnable wakeApplier) {
     this.wakeProtocol = wakeProtocol;
@@ -66,22 +37,54 @@ public final class HeldAnswers {
   }
 
   /**
-   * Sets the last slots whose states may be shown. Called by the protocol thread.
+   * Sets the last slot that has been compared. Called by the protocol thread.
    *
-   * @param localLimit the limit for local reads
+   * @param localLimit the same for local reads, which a member also answers without a quorum
    */
   public void allow(long limit, long localLimit) {
-    if (limit != ordered.limit || localLimit != local.limit) {
-      ordered.limit = limit;
-      local.limit = localLimit;
+    if (limit != this.limit || localLimit != this.localLimit) {
+      this.limit = limit;
+      this.localLimit = localLimit;
       isDue = true;
       wakeApplier.run();
     }
   }
 
-  /** Returns the last slot whose events may be shown. */
+  /** Returns the last slot whose results and events may be shown. */
   long limit() {
-    return ordered.limit;
+    return limit;
+  }
+
+  /** Returns whether a limit lets a read see the state after a slot. */
+  static boolean shows(long limit, long slot) {
+    return limit == ALL || limit == slot;
+  }
+
+  boolean holdsResult(long slot) {
+    return slot > limit || !results.isEmpty();
+  }
+
+  void addResult(long slot, BooleanSupplier isPending, Runnable answer) {
+    while (!results.isEmpty() && !results.element().isPending.getAsBoolean()) {
+      results.remove(); // Its caller's time is over.
+    }
+    results.add(new Result(slot, isPending, answer));
+    await(slot);
+  }
+
+  boolean holdsRead(long slot, boolean isLocal) {
+    return !shows(isLocal ? localLimit : limit, slot);
+  }
+
+  /** Adds a read as in {@link HeldReads#add}, which is due after a slot. */
+  void addRead(long slot, boolean isLocal, BooleanSupplier isPending, Supplier<Runnable> query) {
+    (isLocal ? localReads : reads).add(isPending, query);
+    await(slot);
+  }
+
+  /** Returns whether the next hash may run queries. Called by any thread. */
+  boolean hasReads() {
+    return !reads.isEmpty() || !localReads.isEmpty();
   }
 
   /** Asks for a comparison at or after a slot. */
@@ -97,8 +100,13 @@ public final class HeldAnswers {
     return awaitedSlot;
   }
 
-  void onHashed(long nanos) {
+  /** Reports a hash of the present state. Before the first comparison, it may be one of a replay. */
+  void onHashed(long slot, long nanos) {
     hashNanos = nanos;
+    if (limit != NONE) {
+      reads.onHashed(slot);
+      localReads.onHashed(slot);
+    }
   }
 
   /** Returns how long the last hash of the state has taken. Called by any thread. */
@@ -111,8 +119,19 @@ public final class HeldAnswers {
     return isDue;
   }
 
-  void release() {
-    isDue = false;
-    lines.forEach(Line::release);
+  /** Gives the answers that may be given after a slot, and first passes their limit to the feeds. */
+  void release(long slot, LongConsumer events) {
+    isDue = false; // A limit that is set from now on makes it due again.
+    long through = limit;
+    events.accept(through);
+    while (!results.isEmpty() && results.element().slot <= through) {
+      results.remove().answer.run();
+    }
+
+    reads.release(through, slot);
+    localReads.release(localLimit, slot);
+    if (hasReads()) {
+      await(slot);
+    }
   }
 }

@@ -32,6 +32,9 @@ public final class ReleaseId {
   /** Returns the id of a node's release, which is never 0. */
   public static int of(NodeSettings<?, ?> settings) {
     Class<?> type = settings.machine().innermost().getClass();
+    while (type.getResource("/" + fileOf(type)) == null && type.getSuperclass() != Object.class) {
+      type = type.getSuperclass(); // It is a proxy that a framework has generated.
+    }
     List<Object> parts =
         List.of(
             type.getName(),
@@ -43,11 +46,15 @@ public final class ReleaseId {
   }
 
   static long classesBeside(Class<?> type) {
-    String file = type.getName().replace('.', '/') + ".class";
+    String file = fileOf(type);
     synchronized (SUMS) {
       return SUMS.computeIfAbsent(type.getProtectionDomain(), any -> new HashMap<>())
           .computeIfAbsent(topOf(file), any -> sum(type.getResource("/" + file), file));
     }
+  }
+
+  private static String fileOf(Class<?> type) {
+    return type.getName().replace('.', '/') + ".class";
   }
 
   private static String topOf(String file) {

@@ -2,9 +2,11 @@ package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.node.base.Ticks;
+import io.github.multipaxos.node.state.erase.ErasureNote;
+import io.github.multipaxos.node.state.hash.Comparisons;
 import io.github.multipaxos.protocol.ProtocolCore;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -23,7 +25,8 @@ final class HashRequests {
   private final Ticks ticks;
   private final int electionTicks;
   private final LongSupplier hashNanos;
-  private final Consumer<Ballot> sendNote;
+  private final Comparisons comparisons;
+  private final BiConsumer<ErasureNote, Ballot> sendNote;
   private final Supplier<CompletableFuture<?>> read;
   private final Runnable wake;
 
@@ -31,6 +34,7 @@ final class HashRequests {
   private long askedSlot;
   private long askedTick;
   private long askedNanos;
+  private long nextSampleTick;
   private int reads;
   private CompletableFuture<?> lastRead = CompletableFuture.completedFuture(0);
 
@@ -44,16 +48,38 @@ final class HashRequests {
       Ticks ticks,
       int electionTicks,
       LongSupplier hashNanos,
-      Consumer<Ballot> sendNote,
+      Comparisons comparisons,
+      BiConsumer<ErasureNote, Ballot> sendNote,
       Supplier<CompletableFuture<?>> read,
       Runnable wake) {
     this.ticks = ticks;
     this.electionTicks = electionTicks;
     this.hashNanos = hashNanos;
+    this.comparisons = comparisons;
     this.sendNote = sendNote;
     this.read = read;
     this.wake = wake;
     this.askedNanos = ticks.nanos();
+  }
+
+  /**
+   * Returns whether this node's hashes show a state after a slot. The digest of a large state is an
+   * older sample, so this asks for a new one, and then for the slots in which that comes into use.
+   */
+  boolean hasSampleAfter(ProtocolCore core, long slot, long tick) {
+    boolean isSampled = comparisons.isDigestSampled();
+    boolean isTaken = comparisons.demandedSlot() > slot;
+    if (core.hashedSlot() > 0 && (!isSampled || (isTaken && !comparisons.isSampling()))) {
+      return true;
+    }
+
+    Ballot leader = core.servingLeader();
+    if (tick >= nextSampleTick && !leader.equals(Ballot.NONE)) {
+      nextSampleTick = tick + Math.max(1, electionTicks / 4);
+      ErasureNote sample = new ErasureNote(ErasureNote.Kind.SAMPLE, slot, 0, 0);
+      sendNote.accept(isSampled && !isTaken ? sample : ErasureNote.HASH, leader);
+    }
+    return false;
   }
 
   /** Takes the next step towards a comparison at or after the awaited slot. */
@@ -74,7 +100,7 @@ final class HashRequests {
       askedTick = tick;
       askedNanos = ticks.nanos();
       reads = 0;
-      sendNote.accept(leader);
+      sendNote.accept(ErasureNote.HASH, leader);
     }
   }
 }

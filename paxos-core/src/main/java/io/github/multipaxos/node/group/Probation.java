@@ -52,12 +52,16 @@ final class Probation {
   private final int release;
   private final int electionTicks;
 
-  private boolean isOver;
+  private volatile boolean isOver;
   private long comparedSlot = HeldAnswers.NONE;
   private long caughtUpSlot = Long.MAX_VALUE;
+  private long countedSlot = Long.MAX_VALUE;
   private long lastTick = Long.MAX_VALUE;
   private Ballot leader = Ballot.NONE;
   private long ableTick = -1;
+  private long agreedSlot;
+  private long agreedTick;
+  private boolean isDoubted;
   private volatile boolean isUnchecked;
 
   Probation(
@@ -108,7 +112,7 @@ final class Probation {
     if (caughtUpSlot == Long.MAX_VALUE && statusView.hasCaughtUp() && names.isSettled()) {
       caughtUpSlot = Math.max(1, applier.appliedThrough());
     }
-    if (core.comparedSlot() >= caughtUpSlot) {
+    if (core.comparedSlot() >= countedSlot) {
       comparedSlot = Math.max(comparedSlot, core.comparedSlot());
     }
     boolean isCompared = comparedSlot != HeldAnswers.NONE;
@@ -124,18 +128,38 @@ final class Probation {
     }
 
     boolean isAlone = isAlone(tick);
-    // A dispute rejects the answers. Without a leader, the last one may have stopped at a tie.
+    watchForTie(tick);
+    // A dispute rejects the answers.
     boolean passes = dispute.isOpen() || (isAlone && hasCaughtUp && !leader.equals(Ballot.NONE));
     boolean isReplayed = !applier.isRestoring() && applier.appliedThrough() >= core.chosenThrough();
     answers.allow(
         passes ? HeldAnswers.ALL : comparedSlot,
-        passes || (isAlone && isReplayed) ? HeldAnswers.ALL : comparedSlot);
+        passes || (isAlone && isReplayed && !isDoubted) ? HeldAnswers.ALL : comparedSlot);
     isUnchecked = !isCompared && !passes;
 
-    long awaited = Math.max(answers.awaitedSlot(), caughtUpSlot);
-    if (hasCaughtUp && !passes && !isAlone) {
-      requests.proceed(core, awaited, comparedSlot, tick);
+    if (!hasCaughtUp || passes || isAlone) {
+      return;
+    } else if (countedSlot == Long.MAX_VALUE && requests.hasSampleAfter(core, caughtUpSlot, tick)) {
+      countedSlot = applier.appliedThrough();
     }
+    if (countedSlot < Long.MAX_VALUE) {
+      requests.proceed(core, Math.max(answers.awaitedSlot(), countedSlot), comparedSlot, tick);
+    }
+  }
+
+  /**
+   * Notes if replicas that can compare do not agree. Only their leader sees a tie, and it stops
+   * after two election timeouts, which this member could not tell from a partition.
+   */
+  private void watchForTie(long tick) {
+    if (core.comparedSlot() > agreedSlot) {
+      agreedSlot = core.comparedSlot();
+      agreedTick = tick;
+      isDoubted = false;
+    } else if (core.hashedSlot() <= agreedSlot || ableTick < tick || leader.equals(Ballot.NONE)) {
+      agreedTick = tick;
+    }
+    isDoubted |= 2 * (tick - agreedTick) >= 3L * electionTicks;
   }
 
   /**
@@ -165,7 +189,10 @@ final class Probation {
 
   private boolean hasThisRelease(NodeId member) {
     Progress.Report report = heard().progress().get(member);
-    return isSelf(member) || (report != null && report.progress().release() == release);
+    return isSelf(member)
+        || (report != null
+            && report.progress().release() == release
+            && host.links().relays().reaches(member));
   }
 
   private DelayMeter.Reading heard() {
@@ -179,6 +206,16 @@ final class Probation {
     if (facts != null) {
       facts.put(FACT, fact());
     }
+  }
+
+  /** Returns whether the state of this node may be that of a wrong release. Called by any thread. */
+  boolean isRunning() {
+    return !isOver;
+  }
+
+  /** Returns whether this node has yet to show any state. */
+  boolean isUnchecked() {
+    return isUnchecked;
   }
 
   /** Returns why this node is not ready before its first comparison. Called by any thread. */

@@ -47,7 +47,12 @@ final class StateChecks {
     this.patienceTicks = patienceTicks;
   }
 
-  void onTick(ProtocolCore core, long tick) {
+  /**
+   * Does the work of a tick.
+   *
+   * @param mayRemember false while a sole member could store the hash of a release that fails
+   */
+  void onTick(ProtocolCore core, long tick, boolean mayRemember) {
     if (slot != applier.appliedThrough()) {
       slot = applier.appliedThrough();
       restingTick = tick;
@@ -58,7 +63,7 @@ final class StateChecks {
         applier.hashSoon();
       }
     }
-    if (tick >= rememberTick && applier.replayCheck().remember(core.agreed())) {
+    if (mayRemember && tick >= rememberTick && applier.replayCheck().remember(core.agreed())) {
       rememberTick = tick + patienceTicks;
     }
     applier.replayCheck().rememberKeys();

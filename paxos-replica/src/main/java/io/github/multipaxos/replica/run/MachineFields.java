@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +135,7 @@ public final class MachineFields {
   private static boolean isContainer(Class<?> type) {
     return type.isArray()
         || type.getPackageName().equals(AtomicLong.class.getPackageName())
-        || Stream.of(Collection.class, Map.class, Timers.class, Tokens.class)
+        || Stream.of(Collection.class, Map.class, Timers.class, Tokens.class, BitSet.class)
             .anyMatch(it -> it.isAssignableFrom(type));
   }
 }

@@ -2,6 +2,7 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.tree.TreeStore;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -147,6 +148,21 @@ final class Access implements TreeStore.Failures {
   }
 
   /**
+   * With one or two cores, the JDK gives a future a thread of its own in place of one of the common
+   * pool. A call must not fail on such members alone.
+   */
+  private static boolean standsInForPool() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .map(StackWalker.StackFrame::getClassName)
+                    .filter(it -> !it.equals(Thread.class.getName()))
+                    .reduce("", (inner, outer) -> outer)
+                    .startsWith(CompletableFuture.class.getName() + "$"));
+  }
+
+  /**
    * Refuses a stray thread the changes of the present call. Below level 15 it only warns, because a
    * logged call may have handed work to that thread.
    */
@@ -158,7 +174,9 @@ final class Access implements TreeStore.Failures {
             + place
             + " while a call on another thread has changed it, and may still be undone."
             + " Read the state with Replica.read. Inside a call, hand out work only with a parallel stream";
-    if (isLossless()) {
+    if (standsInForPool()) {
+      return;
+    } else if (isLossless()) {
       throw new IllegalStateException(problem);
     } else if (strayRead == null) {
       strayRead =

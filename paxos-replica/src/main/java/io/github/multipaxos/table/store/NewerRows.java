@@ -120,7 +120,7 @@ final class NewerRows {
     PaxosRow note = noteOf(table, at.key());
     if (!read.contains(note)
         && !read.contains(table)
-        && !Arrays.equals(at.found(), value)
+        && !Arrays.equals(table.format().hashed(at.found()), table.format().hashed(value))
         && Objects.requireNonNullElse(notes.get(note), List.of()).contains(stored(name))) {
       boolean isCell = table.format().kind() == RowFormat.Kind.CELL;
       throw new NewerRowException(

@@ -17,7 +17,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -141,6 +143,24 @@ class RowsAsPutTest {
 
     assertThat(digests).containsOnly(digests.get(0));
     assertThat(store.digest()).isZero();
+  }
+
+  record Team(Set<String> names, int rank) implements Comparable<Team> {
+    @Override
+    public int compareTo(Team other) {
+      return Integer.compare(rank, other.rank);
+    }
+  }
+
+  record League(Cell<SortedSet<Team>> teams) {}
+
+  @Test
+  void keepsTheOrderOfASetWithinASortedSet() {
+    Cell<SortedSet<Team>> teams = Stores.of(Store.<League>schemaOf(League.class)).state().teams();
+
+    teams.set(new TreeSet<>(List.of(new Team(linked("b", "a"), 1), new Team(Set.of("c", "d"), 2))));
+
+    assertThat(teams.get().orElseThrow().first().names()).containsExactly("b", "a");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.github.multipaxos.system.compatibility.FrozenPrograms;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.Adapters;
+import io.github.multipaxos.wrapper.LossyCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -124,7 +125,13 @@ class TableHistoryTest {
 
   private void assertAnswers(int round) throws ReflectiveOperationException {
     Method run = history.getClass().getMethod("run", int.class, ServiceMachine.class);
-    List<?> lines = (List<?>) run.invoke(history, round, served);
+    boolean isLossy = LossyCodec.beginIf(true); // That commit has level 10, which sorts sets.
+    List<?> lines;
+    try {
+      lines = (List<?>) run.invoke(history, round, served);
+    } finally {
+      LossyCodec.end(isLossy);
+    }
 
     List<String> expected = new String(stored.get(round + ".txt"), UTF_8).lines().toList();
     for (int i = 0; i < Math.min(lines.size(), expected.size()); i++) {

@@ -40,6 +40,9 @@ class NewReleaseTest {
   /** The new release takes a fee from a deposit of this size. */
   private static final long LARGE = 100;
 
+  /** The command that empties the account. */
+  private static final long EMPTY = 0;
+
   private final Map<Integer, Account> accounts = new HashMap<>();
   private DrivenCluster<Long, Long> cluster;
   private Driver driver;
@@ -55,9 +58,9 @@ class NewReleaseTest {
 
     @Override
     public Long apply(Long amount, Moment at) {
-      balance += amount - feeFor(amount);
+      balance = amount == EMPTY ? 0 : balance + amount - feeFor(amount);
       feed.publish("", balance);
-      return balance;
+      return amount;
     }
 
     @Override
@@ -179,6 +182,50 @@ class NewReleaseTest {
   }
 
   @Test
+  void aReadDoesNotShowAWrongValueThatALaterCommandHasOverwritten() {
+    found(3);
+    upgrade(2);
+    var unused = cluster.node(1).propose(LARGE);
+    driver.await(() -> accounts.get(2).balance == 109);
+
+    CompletableFuture<Long> balance = read(2, Consistency.LOCAL);
+    unused = cluster.node(1).propose(EMPTY);
+
+    assertThat(driver.await(balance)).isZero();
+  }
+
+  @Test
+  void aTieWithoutTheThirdMemberEndsLocalReadsToo() {
+    found(3);
+    upgrade(2);
+    cluster.kill(3);
+
+    assertThat(callsAfterTheFee(2)).allMatch(CompletableFuture::isCompletedExceptionally);
+
+    assertThat(cluster.node(1).status().failure()).isPresent();
+    assertThatThrownBy(() -> driver.await(read(2, Consistency.LOCAL)))
+        .hasCauseInstanceOf(PaxosException.class);
+  }
+
+  @Test
+  void everyReadIsAnsweredWhileComparisonsSkipMostHashes() {
+    found(3);
+    upgrade(2);
+    cluster.delays().roundTrips(3, Duration.ofMillis(200));
+
+    List<CompletableFuture<Long>> reads = new ArrayList<>();
+    for (int millis = 0; millis < 3000; millis++) {
+      var unused = cluster.node(1).propose(1L);
+      if (millis % 100 == 0 && millis < 1000) {
+        reads.add(read(2, Consistency.LOCAL));
+      }
+      driver.advance(Duration.ofMillis(1));
+    }
+
+    assertThat(reads).allMatch(it -> it.isDone() && !it.isCompletedExceptionally());
+  }
+
+  @Test
   void besideAWitnessTheDisputeRejectsWhatHasWaited() {
     foundWithWitness();
     upgrade(2);
@@ -295,13 +342,25 @@ class NewReleaseTest {
     driver.await(cluster.node(1).transferLeadership(NodeId.of(2)));
     cluster.process(1).holdStateMachine(true);
 
-    assertThat(driver.await(cluster.node(2).propose(1L))).isEqualTo(11);
+    assertThat(driver.await(cluster.node(2).propose(1L))).isEqualTo(1);
 
     cluster.process(1).holdStateMachine(false);
     driver.advance(SETTLED);
     CompletableFuture<Long> deposit = cluster.node(2).propose(1L);
     cluster.kill(1);
-    assertThat(driver.await(deposit)).isEqualTo(12);
+    assertThat(driver.await(deposit)).isEqualTo(1);
+  }
+
+  @Test
+  void aPartitionDoesNotEndLocalReads() {
+    found(3);
+    upgrade(2);
+    driver.await(cluster.node(1).propose(1L));
+    driver.await(() -> accounts.get(2).balance == 11);
+
+    cluster.isolate(2);
+
+    assertThat(driver.await(read(2, Consistency.LOCAL))).isEqualTo(11);
   }
 
   @Test
