@@ -80,7 +80,8 @@ public final class SessionMachine<C, R>
     Set<String> names = resultCodec.names();
     this.resultNames = CodecNames.versionOf(names);
     this.answers =
-        Parts.of(resultCodec, AnswerSchema.class).orElse(AnswerSchema.of(names, Collections.emptySet()));
+        Parts.of(resultCodec, AnswerSchema.class)
+            .orElse(AnswerSchema.of(names, Collections.emptySet()));
     this.limits = limits;
     this.withoutSession = (exec, at) -> machine.apply(exec.command(), at);
     this.table = new SessionTable(limits);

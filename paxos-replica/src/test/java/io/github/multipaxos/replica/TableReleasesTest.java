@@ -284,7 +284,9 @@ class TableReleasesTest {
 
       cluster.restUntil(() -> !cluster.failures().isEmpty());
       // The caller does not hear that the command has failed, because the others have applied it.
-      assertThatThrownBy(result::join).cause().hasMessageContaining("differs from that of the majority");
+      assertThatThrownBy(result::join)
+          .cause()
+          .hasMessageContaining("differs from that of the majority");
       assertThat(cluster.node(3).status().failure()).isPresent();
       assertThat(cluster.propose(new Add("ann", 1))).isEqualTo(19L);
       restart(cluster, 3, Ledger::new);

@@ -100,7 +100,9 @@ public final class HeldAnswers {
     return awaitedSlot;
   }
 
-  /** Reports a hash of the present state. Before the first comparison, it may be one of a replay. */
+  /**
+   * Reports a hash of the present state. Before the first comparison, it may be one of a replay.
+   */
   void onHashed(long slot, long nanos) {
     hashNanos = nanos;
     if (limit != NONE) {
@@ -119,7 +121,9 @@ public final class HeldAnswers {
     return isDue;
   }
 
-  /** Gives the answers that may be given after a slot, and first passes their limit to the feeds. */
+  /**
+   * Gives the answers that may be given after a slot, and first passes their limit to the feeds.
+   */
   void release(long slot, LongConsumer events) {
     isDue = false; // A limit that is set from now on makes it due again.
     long through = limit;

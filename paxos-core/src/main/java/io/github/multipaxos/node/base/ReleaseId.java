@@ -31,18 +31,25 @@ public final class ReleaseId {
 
   /** Returns the id of a node's release, which is never 0. */
   public static int of(NodeSettings<?, ?> settings) {
-    Class<?> type = settings.machine().innermost().getClass();
-    while (type.getResource("/" + fileOf(type)) == null && type.getSuperclass() != Object.class) {
-      type = type.getSuperclass(); // It is a proxy that a framework has generated.
-    }
+    Class<?> type = compiledClassOf(settings.machine().innermost());
     List<Object> parts =
         List.of(
+            compiledClassOf(settings.machine()).getName(),
             type.getName(),
             classesBeside(type),
             settings.codec().names(),
             settings.machine().digestVersion(),
             settings.supported().toString());
     return parts.hashCode() << 1 | 1;
+  }
+
+  /** Passes over the proxies that a framework has generated. */
+  static Class<?> compiledClassOf(Object machine) {
+    Class<?> type = machine.getClass();
+    while (type.getResource("/" + fileOf(type)) == null && type.getSuperclass() != Object.class) {
+      type = type.getSuperclass();
+    }
+    return type;
   }
 
   static long classesBeside(Class<?> type) {

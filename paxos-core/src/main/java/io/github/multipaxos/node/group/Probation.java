@@ -208,7 +208,9 @@ final class Probation {
     }
   }
 
-  /** Returns whether the state of this node may be that of a wrong release. Called by any thread. */
+  /**
+   * Returns whether the state of this node may be that of a wrong release. Called by any thread.
+   */
   boolean isRunning() {
     return !isOver;
   }

@@ -174,7 +174,7 @@ public final class Stepper {
     } catch (SafetyViolation e) {
       throw values
           .hintOnDifferenceFrom(core.agreed())
-          .map(it -> new SafetyViolation(e.getMessage() + ". " + it))
+          .map(it -> new SafetyViolation(it + ", and " + e.getMessage()))
           .orElse(e);
     }
   }

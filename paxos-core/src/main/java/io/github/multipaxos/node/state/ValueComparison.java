@@ -227,7 +227,7 @@ public final class ValueComparison {
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The values that this replica has written since its last equal comparison are in "
+            "since its last equal comparison, this replica has written "
                 + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)))
                 + (names.size() > MAX_NAMED ? " and other components" : ""));
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -22,6 +23,10 @@ class ReleaseIdTest {
   @TempDir Path directory;
 
   private static final class Machine {}
+
+  static class Base {}
+
+  static final class Proxy extends Base {}
 
   private static Map<String, byte[]> build(String file, int content) throws IOException {
     try (InputStream in = Machine.class.getResourceAsStream("/" + MACHINE)) {
@@ -62,6 +67,18 @@ class ReleaseIdTest {
     assertThat(sumOfDirectory(build("io/fees/Fee.class", 1))).isEqualTo(first);
     assertThat(sumOfJar(build("io/fees/Fee.class", 2))).isNotEqualTo(first);
     assertThat(sumOfDirectory(build("io/fees/Fee.class", 2))).isNotEqualTo(first);
+  }
+
+  @Test
+  void looksBehindAGeneratedSubclass() throws Exception {
+    byte[] code;
+    try (InputStream in = Base.class.getResourceAsStream("ReleaseIdTest$Proxy.class")) {
+      code = in.readAllBytes();
+    }
+    Class<?> generated = MethodHandles.lookup().defineHiddenClass(code, true).lookupClass();
+
+    assertThat(ReleaseId.compiledClassOf(generated.getDeclaredConstructor().newInstance()))
+        .isEqualTo(Base.class);
   }
 
   @Test

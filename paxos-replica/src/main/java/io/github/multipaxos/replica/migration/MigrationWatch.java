@@ -162,7 +162,10 @@ public final class MigrationWatch {
   Optional<NodeWarning> warningAbout(MigrationName name) {
     return lastOf(name)
         .filter(it -> it.failure != null)
-        .map(it -> stalled(name, it.problem() + REPAIR));
+        .map(
+            it ->
+                stalled(
+                    name, it.problem() + (it.failure instanceof NewerRowException ? "" : REPAIR)));
   }
 
   static NodeWarning stalled(MigrationName name, String why) {

@@ -94,7 +94,7 @@ final class IndexFunction {
     return new IllegalStateException(
         this
             + " cannot be read, because its function throws for a row. Let a command correct or"
-            + " remove each row that unindexed(…) lists, or repair the function. The cause of this"
+            + " remove each row that unindexed(…) lists, or repair the function from a new command version on. The cause of this"
             + " exception names the first row, but only on the member",
         new IllegalStateException("the function throws for " + KeyText.rowOf(table.shown(key))));
   }

@@ -357,9 +357,9 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
           new Finding(
               "unindexed in " + function,
               function
-                  + " cannot be read, because its function throws for some rows: "
+                  + " cannot be read, because its function throws for "
                   + unindexed.size()
-                  + ". unindexed(…) lists them. Correct the rows, or the function (docs/use/replica.md#indexes)",
+                  + " of the rows. unindexed(…) lists them. Correct the rows, or the function from a new command version on (docs/use/replica.md#indexes)",
               function.lastFailure()));
     }
     if (entries.keySum() > 0 && !function.isLossless()) {

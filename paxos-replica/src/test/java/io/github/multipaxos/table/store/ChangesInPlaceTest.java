@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -140,6 +141,20 @@ class ChangesInPlaceTest {
     assertThat(IntStream.range(0, ROWS).parallel().allMatch(it -> state.rows.get(key(it)) == it))
         .isTrue();
     assertThat(store.findings()).isEmpty();
+  }
+
+  /** With one or two cores, the default executor of a future starts such a thread. */
+  @Test
+  void aFutureOnAThreadOfItsOwnCountsLikeOneInTheCommonPool() {
+    store.begin(/* mayWrite= */ true);
+    state.rows.put(key(1), -1L);
+
+    var read =
+        CompletableFuture.supplyAsync(
+            () -> state.rows.get(key(1)), task -> new Thread(task).start());
+
+    assertThat(read.join()).isEqualTo(-1);
+    store.undo();
   }
 
   @Test

@@ -185,13 +185,23 @@ class NewReleaseTest {
   void aReadDoesNotShowAWrongValueThatALaterCommandHasOverwritten() {
     found(3);
     upgrade(2);
-    var unused = cluster.node(1).propose(LARGE);
-    driver.await(() -> accounts.get(2).balance == 109);
+    List<CompletableFuture<Long>> reads = new ArrayList<>();
 
-    CompletableFuture<Long> balance = read(2, Consistency.LOCAL);
-    unused = cluster.node(1).propose(EMPTY);
+    for (int round = 0; round < 20; round++) {
+      var unused = cluster.node(1).propose(LARGE);
+      driver.advance(Duration.ofNanos(100_000));
+      unused = cluster.node(1).propose(EMPTY);
+      for (int step = 0; step < 100; step++) {
+        driver.advance(Duration.ofNanos(50_000));
+        if (accounts.get(2).balance % 10 == 9) {
+          reads.add(read(2, Consistency.LOCAL));
+        }
+      }
+      driver.advance(Duration.ofMillis(37));
+    }
+    driver.advance(SETTLED);
 
-    assertThat(driver.await(balance)).isZero();
+    assertThat(reads).isNotEmpty().map(it -> it.exceptionally(any -> 0L).join()).containsOnly(0L);
   }
 
   @Test
