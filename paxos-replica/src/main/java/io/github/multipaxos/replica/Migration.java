@@ -20,7 +20,8 @@ public interface Migration<K, V> {
    * <p>It must read a row before it replaces it, if a command, a timer or {@code onSessionEnd} has
    * written that row since the version became active. Otherwise the {@code put} throws an {@link
    * IllegalStateException}, unless it changes nothing. A lookup of the key counts as a read, and so
-   * does any scan of its table, but not the result of the {@code put}. A removal is always allowed.
+   * does any scan of its table, but not the result of the {@code put}. A removal is always allowed,
+   * and a row that a command has removed is not protected, so the function may bring it back.
    * The rule exempts a command that got false from {@code hasMigrated}, and wrote a row that the
    * migration had yet to reach.
    *
