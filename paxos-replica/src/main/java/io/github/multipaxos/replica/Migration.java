@@ -21,8 +21,8 @@ public interface Migration<K, V> {
    * written that row since the version became active. Otherwise the {@code put} throws an {@link
    * IllegalStateException}, unless it changes nothing. A lookup of the key counts as a read, and so
    * does any scan of its table, but not the result of the {@code put}. A removal is always allowed,
-   * and a row that a command has removed is not protected, so the function may bring it back.
-   * The rule exempts a command that got false from {@code hasMigrated}, and wrote a row that the
+   * and a row that a command has removed is not protected, so the function may bring it back. The
+   * rule exempts a command that got false from {@code hasMigrated}, and wrote a row that the
    * migration had yet to reach.
    *
    * <p>The leader also calls it in a trial, which it undoes, to learn how many rows fit into a

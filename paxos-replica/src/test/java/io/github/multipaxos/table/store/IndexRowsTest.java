@@ -165,7 +165,9 @@ class IndexRowsTest {
         .hasMessageNotContaining("secret");
     assertThat(store.digest()).isEqualTo(digest);
     assertThat(users.by(GROUP, 9)).isEmpty();
-    assertThat(store.findings()).hasSize(2).allMatch(it -> it.message().contains(": 1. "));
+    assertThat(store.findings())
+        .hasSize(2)
+        .allMatch(it -> it.message().matches(".*(: 1\\.|for 1 of the rows).*"));
     assertThat(store.findings())
         .extracting(Finding::code)
         .containsExactlyInAnyOrder(NodeWarning.UNSAFE_STATE, NodeWarning.OLD_DUPLICATES);

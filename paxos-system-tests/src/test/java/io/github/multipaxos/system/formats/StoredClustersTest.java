@@ -25,6 +25,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterSettings;
 import io.github.multipaxos.operations.command.file.FileCommands;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.register.WriteOnceRegister;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
@@ -170,7 +171,7 @@ class StoredClustersTest {
     }
 
     ClusterConfiguration stored = replica.paxos().status().members();
-    assertThat(stored.versions()).isEqualTo(new Versions(Versions.NEWEST_LEVEL, 1));
+    assertThat(stored.versions()).isEqualTo(new Versions(LevelRules.SERVED, 1));
     assertThat(stored.members().values())
         .extracting(ConfiguredMember::settings)
         .containsExactly(
@@ -193,8 +194,7 @@ class StoredClustersTest {
     long total = 400 * 401 / 2;
     for (Node node : running) {
       assertThat(node.apply(new Update.Add(Blob.utf8("total"), 1))).isEqualTo(Reply.of(++total));
-      assertThat(node.paxos().status().members().versions().level())
-          .isEqualTo(Versions.NEWEST_LEVEL);
+      assertThat(node.paxos().status().members().versions().level()).isEqualTo(LevelRules.SERVED);
     }
   }
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.system.tables;
 import static io.github.multipaxos.system.tables.DepotCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.system.compatibility.EarlierRelease;
 import io.github.multipaxos.system.tables.DepotCluster.Member;
 import io.github.multipaxos.testkit.process.Child;
@@ -50,7 +51,22 @@ class TablesUpgradeIT {
       awaitProgress();
     }
 
-    rollBackAndVerify();
+    restartAndVerify(/* isEarlier= */ true);
+  }
+
+  @Test
+  void isFinalizedUnderLoadAndRestartsAtTheNewLevel() throws IOException {
+    cluster.members.forEach(it -> it.settings.add("upgrade-delay=2s"));
+    start(EarlierRelease.FINALIZED);
+    for (Member member : cluster.members) {
+      restart(member, /* isEarlier= */ false);
+    }
+
+    for (Member member : cluster.members) {
+      await(() -> member.status().contains("uses level " + Versions.NEWEST_LEVEL + " "));
+    }
+
+    restartAndVerify(/* isEarlier= */ false);
   }
 
   @Test
@@ -72,7 +88,7 @@ class TablesUpgradeIT {
       assertThat(member.status()).contains(EarlierRelease.FINALIZED);
     }
 
-    rollBackAndVerify();
+    restartAndVerify(/* isEarlier= */ true);
   }
 
   private void start(String level) throws IOException {
@@ -97,9 +113,9 @@ class TablesUpgradeIT {
     member.restart();
   }
 
-  private void rollBackAndVerify() throws IOException {
+  private void restartAndVerify(boolean isEarlier) throws IOException {
     for (Member member : cluster.members) {
-      restart(member, /* isEarlier= */ true);
+      restart(member, isEarlier);
       assertCompared();
     }
     awaitProgress();

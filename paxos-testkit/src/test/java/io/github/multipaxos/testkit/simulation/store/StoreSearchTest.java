@@ -37,7 +37,7 @@ class StoreSearchTest {
   @Test
   void findsNothingAlthoughCommandsThrowAndMembersGetTheSettingLate() {
     Coverage coverage = new Coverage();
-    for (long seed = FIRST; seed < FIRST + Math.max(3, SEEDS / 2); seed++) {
+    for (long seed = FIRST; seed < FIRST + Math.max(7, SEEDS / 2); seed++) {
       StoreSearch.Outcome outcome = StoreSearch.run(seed, true);
       assertThat(outcome.violation()).as("seed %s", seed).isEmpty();
       coverage.add(outcome.coverage());
