@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,12 @@ final class RecordType implements StoredType {
 
   /** The position of a component that the record had in an earlier release. */
   private static final int REMOVED = -1;
+
+  /**
+   * The hidden tables that are empty below level 15. If the names of a state had them, a member
+   * with 6a99f207 could refuse to come back, because it cannot read them (rule C7).
+   */
+  private static final Set<String> UNNAMED = Set.of("paxos:ended", "paxos:newer");
 
   private final Class<?> type;
   private final MethodHandle constructor;
@@ -405,6 +412,9 @@ final class RecordType implements StoredType {
         typeName(),
         label -> {
           for (RecordField field : fields) {
+            if (UNNAMED.contains(field.name())) {
+              continue;
+            }
             String own = field.accessor().getName();
             int at = positionByName.getOrDefault(own, REMOVED);
             boolean hasAlias =

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <pre>
  * S  the new release stops with an error that says why, and can be rolled back
+ * A  the same, if the application has clients; the other letters are for one that has none
  * W  a new command waits for the last member
  * O  on upgraded members, so does an old command
  * R  upgraded members refuse the command before it is proposed
@@ -65,23 +66,23 @@ class ReleaseTableTest {
       REMOVE_RECORD_DECLARED    NEVER            .        U       .      .      -          -        -
       REMOVE_CONSTANT           NEVER            S        UC      C      S      -          -        -
       REMOVE_CONSTANT_DECLARED  NEVER            .        U       .      .      -          -        -
-      REMOVE_OPTIONAL           NEVER            S        U       .      S      -          -        -
+      REMOVE_OPTIONAL           NEVER            S        AU      A      S      -          -        -
       REMOVE_OPTIONAL_DECLARED  NEVER            .        U       .      S      Pf         Pf       UPf
-      REMOVE_REQUIRED           NEVER            S        UC      C      S      -          -        -
+      REMOVE_REQUIRED           NEVER            S        AU      A      S      -          -        -
       REMOVE_REQUIRED_DECLARED  NEVER            Of       UC      C      S      Pf         Pf       UPf
       RENAME_RECORD             NEVER            S        UC      C      S      -          S        -
       RENAME_RECORD_DECLARED    NEVER            .        U       .      .      -          -        -
       RENAME_CONSTANT           NEVER            S        UC      C      S      -          -        -
       RENAME_CONSTANT_DECLARED  NEVER            .        U       .      .      -          -        -
-      RENAME_OPTIONAL           NEVER            S        UL      L      S      -          S        -
+      RENAME_OPTIONAL           NEVER            S        AU      A      S      -          S        -
       RENAME_OPTIONAL_DECLARED  NEVER            .        U       .      .      -          -        -
-      RENAME_REQUIRED           NEVER            S        UC      C      S      -          -        -
+      RENAME_REQUIRED           NEVER            S        AU      A      S      -          -        -
       RENAME_REQUIRED_DECLARED  NEVER            .        U       .      .      -          -        -
       INT_TO_LONG               NEW_COMMAND      Wf       WUcf    Wcf    Wf     -          -        -
       INT_TO_LONG               OLD_COMMAND      -        UC      C      S      Pf         -        -
       TO_OPTIONAL               NEW_COMMAND      Wf       WUcf    Wcf    Wf     -          -        -
       TO_OPTIONAL               OLD_COMMAND      -        UC      C      S      Pf         -        -
-      STRING_TO_INT             NEVER            S        UC      C      S      -          -        -
+      STRING_TO_INT             NEVER            S        AU      A      S      -          -        -
       NULL                      NEW_COMMAND      R        Wf      Wf     Wf     -          -        -
       NULL                      OLD_COMMAND      -        S       .      S      .          .        -
       NULL_DECLARED             NEW_COMMAND      Wf       -       -      -      -          -        -
@@ -123,6 +124,9 @@ class ReleaseTableTest {
     Set<Character> expected() {
       Set<Character> expected = new TreeSet<>();
       letters.chars().filter(Character::isLetter).forEach(it -> expected.add((char) it));
+      if (expected.remove('A') && isService) {
+        return Set.of('S');
+      }
       expected.removeIf(it -> Character.isLowerCase(it) && rollout != Rollout.COMPLETE);
       expected.removeIf(it -> (it == 'C' || it == 'c' || it == 'L') && !isService);
       expected.removeIf(it -> it == 'P' && !rollout.hasMixedSnapshots());
