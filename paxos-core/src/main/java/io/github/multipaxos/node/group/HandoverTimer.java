@@ -60,6 +60,11 @@ final class HandoverTimer {
   private long slowNanos;
   private boolean wasSlow;
 
+  /** Whether the leader is slow because it replays its log, and whether the last one was. */
+  private boolean replays;
+
+  private boolean hasReplacedAReplay;
+
   /** Whether a handover is counted already that may still be under way. */
   private boolean isCounted;
 
@@ -98,6 +103,7 @@ final class HandoverTimer {
     if (hasLasted()) {
       onMissed(ANY_QUICK);
     }
+    replays = false;
     futile.removeIf(it -> now - it.nanos > MEMORY_UNITS * unitNanos);
     rests.replaceAll(
         (member, rest) ->
@@ -110,6 +116,7 @@ final class HandoverTimer {
    * longer lead, so its replacement counts as that of a slow leader only once this has lasted.
    */
   void onLeaderReplays() {
+    replays = true;
     wasSlow = false;
   }
 
@@ -141,6 +148,7 @@ final class HandoverTimer {
     onMissed(ANY_QUICK);
     onMissed(leader);
     onTrial = new Handover(ANY_QUICK, now);
+    hasReplacedAReplay = replays;
     rests.put(leader, new Rest(now, /* wasSlow= */ true));
     slowNanos = 0;
     isCounted = true;
@@ -172,6 +180,8 @@ final class HandoverTimer {
     long trialNanos = (aim.equals(ANY_QUICK) ? QUICK_TRIAL_UNITS : RETURN_TRIAL_UNITS) * unitNanos;
     if (onTrial == null || !onTrial.aim.equals(aim) || now - onTrial.nanos > trialNanos) {
       return false;
+    } else if (aim.equals(ANY_QUICK) && hasReplacedAReplay && !replays) {
+      return false; // It has helped, and the successor has a fault of its own.
     }
     futile.add(new Handover(aim, now));
     onTrial = null;

@@ -73,6 +73,22 @@ class HandoverTimerTest {
     assertAtMostSixMovesInAnyHour();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void afterALeaderThatReplaysOnlyAnotherReplayLengthensTheWait(boolean alsoReplays) {
+    for (long now = 0; moves.size() < 2; now++) {
+      advance(now, Set.of(leader));
+      if (leader.equals(ONE) || alsoReplays) {
+        timer.onLeaderReplays();
+      }
+      if (timer.isDue()) {
+        move(now);
+      }
+    }
+
+    assertThat(moves).containsExactly(10L, alsoReplays ? 51L : 21L);
+  }
+
   @Test
   void singlePausesDoNotAddUp() {
     runWithFaultOnNodeOne(HOUR, now -> now % 15 < 6);
