@@ -73,6 +73,10 @@ final class Customers {
     isOpen = false;
   }
 
+  void resume() {
+    isOpen = true;
+  }
+
   /** Returns the latest commands with a key that the cluster must still know. */
   List<KeyedOrder> latestKeyed() {
     List<KeyedOrder> kept = keyed.stream().filter(it -> it.retention().toHours() > 0).toList();

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -169,12 +170,19 @@ final class Deployments {
   /** Deploys a release on further members, and returns whether the cluster objects to it soon. */
   private boolean isRefusedOn(List<Node> wave, List<Node> upgraded, Release wrong) {
     cluster.story.tell("the operator deploys " + wrong.mistake(), wrong + " on " + wave);
+    if (random.chance(0.4)) { // After a snapshot in a quiet minute, the replay shows nothing.
+      customers.stop();
+      hands.pass(2);
+      var snapshots = wave.stream().map(it -> it.process.node().snapshot()).toList();
+      hands.waitFor(20, () -> snapshots.stream().allMatch(CompletableFuture::isDone));
+    }
     hands.restartTogether(wave, it -> it.release = wrong);
     BooleanSupplier isRefused =
         () ->
             upgraded.stream().anyMatch(it -> it.failure != null)
                 || cluster.shows(NodeWarning.STATE_DISPUTED);
     hands.waitFor(120, () -> isRefused.getAsBoolean() || wave.stream().allMatch(cluster::isReady));
+    customers.resume();
     if (random.chance(0.4)) { // A member with a wrong state must deliver no rows as the leader.
       cluster.replicas().stream()
           .filter(it -> it.isUp() && it.process.driven().leaderToken() != 0)
