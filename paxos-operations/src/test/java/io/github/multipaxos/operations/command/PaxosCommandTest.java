@@ -10,6 +10,7 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
+import io.github.multipaxos.protocol.step.LevelRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ class PaxosCommandTest {
     assertThat(terminal.out())
         .isEqualTo(
             "the members are [1, 2, 4], with level "
-                + Versions.NEWEST_LEVEL
+                + LevelRules.SERVED
                 + " and command version 1\n");
     assertThat(terminal.ask(node, "members")).isZero();
     assertThat(terminal.out())
