@@ -75,10 +75,9 @@ import org.jspecify.annotations.Nullable;
  * an injected setting.
  *
  * <p>A final field may have a read-only collection such as {@code List.of(1, 2)}, a component of
- * the state, or a view of a table. A static final field may also have an array, or a collection
- * that is not empty. The start does not look into other objects, or at the variables that a local
- * class has captured. If the machine's module does not open its package to {@code
- * io.github.multipaxos.replica}, the declared type of an instance field decides.
+ * the state, or a view of a table. The start does not look at static fields, into other objects, or
+ * at the variables that a local class has captured. If the machine's module does not open its
+ * package to {@code io.github.multipaxos.replica}, the declared type of an instance field decides.
  *
  * <h2>Failed calls</h2>
  *

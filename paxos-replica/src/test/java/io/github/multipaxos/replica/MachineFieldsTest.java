@@ -45,9 +45,6 @@ class MachineFieldsTest {
   }
 
   static class Hoarding extends Counting {
-    static long shared;
-    static final AtomicLong NEXT = new AtomicLong();
-    static final Map<Long, String> SEEN = new HashMap<>();
     final long[] array = {0};
     final List<String> list = new ArrayList<>(List.of("first"));
     final Object map = new HashMap<String, String>();
@@ -60,7 +57,7 @@ class MachineFieldsTest {
     static final Index<String, String> NAME = Index.of("name", String.class, it -> it);
     static final int[] FEES = {1, 2};
     static final Set<TimeUnit> UNITS = EnumSet.of(TimeUnit.DAYS);
-    static transient long starts;
+    static long starts;
     transient long calls;
     final transient List<String> log = new ArrayList<>();
     final long limit = 5;
@@ -110,8 +107,7 @@ class MachineFieldsTest {
                             .results()
                             .map(it -> it.group(1)))
                     .containsExactlyInAnyOrder(
-                        "shared", "NEXT", "SEEN", "array", "list", "map", "adder", "tokens",
-                        "nested"));
+                        "array", "list", "map", "adder", "tokens", "nested"));
   }
 
   @Test

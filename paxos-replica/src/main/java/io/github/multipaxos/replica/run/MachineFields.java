@@ -96,8 +96,12 @@ public final class MachineFields {
   @SuppressWarnings("ReferenceEquality") // unused tokens are equal
   private static boolean canHoldState(Field field, Object machine, List<?> components) {
     int modifiers = field.getModifiers();
-    // Nobody can mark the field that a compiler or an agent has added.
-    if (Modifier.isTransient(modifiers) || field.isSynthetic() || field.getName().contains("$")) {
+    // A static field belongs to the program, whose main method is often in the same class. Nobody
+    // can mark the field that a compiler or an agent has added.
+    if (Modifier.isStatic(modifiers)
+        || Modifier.isTransient(modifiers)
+        || field.isSynthetic()
+        || field.getName().contains("$")) {
       return false;
     } else if (!Modifier.isFinal(modifiers)) {
       return true;
@@ -108,18 +112,16 @@ public final class MachineFields {
       value = field.get(machine);
     } catch (IllegalAccessException e) { // Its module is closed, so only the type can tell.
       Class<?> type = field.getType();
-      return !Modifier.isStatic(modifiers) && type != Table.class && isContainer(type);
+      return type != Table.class && isContainer(type);
     }
-    return components.stream().noneMatch(it -> it == value)
-        && canChange(value, Modifier.isStatic(modifiers));
+    return components.stream().noneMatch(it -> it == value) && canChange(value);
   }
 
-  /** In a static field, an array or a collection that begins with content counts as a constant. */
-  private static boolean canChange(@Nullable Object value, boolean isStatic) {
+  private static boolean canChange(@Nullable Object value) {
     if (value == null || !isContainer(value.getClass())) {
       return false;
     } else if (value.getClass().isArray()) {
-      return !isStatic && Array.getLength(value) > 0;
+      return Array.getLength(value) > 0;
     } else if (value.getClass().getPackageName().equals(Store.class.getPackageName())) {
       return false; // It is a view of a table or of an index.
     }
@@ -127,9 +129,8 @@ public final class MachineFields {
     if (!(content instanceof Collection<?> elements)) {
       return true;
     }
-    boolean isConstant =
-        READ_ONLY.matcher(value.getClass().getName()).find() || (isStatic && !elements.isEmpty());
-    return !isConstant || elements.stream().anyMatch(it -> canChange(it, isStatic));
+    boolean isConstant = READ_ONLY.matcher(value.getClass().getName()).find();
+    return !isConstant || elements.stream().anyMatch(MachineFields::canChange);
   }
 
   private static boolean isContainer(Class<?> type) {
