@@ -15,6 +15,7 @@ import io.github.multipaxos.task.Wakeups;
 import io.github.multipaxos.timing.StatisticsAccess;
 import io.github.multipaxos.wrapper.QueryPool;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -37,6 +39,7 @@ class TypedQueriesTest {
 
   private static final Duration HOUR = Duration.ofHours(1);
   private static final AtomicInteger RUNNING = new AtomicInteger();
+  private static final AtomicReference<WeakReference<Object>> LATEST_ROWS = new AtomicReference<>();
   private static volatile boolean isReleased;
 
   static final class Counter extends TableMachine<State, Request, Object> {
@@ -51,7 +54,11 @@ class TypedQueriesTest {
     }
   }
 
-  record State(Table<Integer, Integer> rows, Tokens ids) {}
+  record State(Table<Integer, Integer> rows, Tokens ids) {
+    State {
+      LATEST_ROWS.set(new WeakReference<>(rows));
+    }
+  }
 
   sealed interface Request {}
 
@@ -118,20 +125,44 @@ class TypedQueriesTest {
   }
 
   @Test
-  void writesGoOnBesideAFullPoolAndEachQueryKeepsItsMoment() {
+  void writesGoOnBesideAFullPoolAndEachRunningQueryKeepsItsMoment() {
     var client = cluster.replica(1).client();
     List<CompletableFuture<Answer<Integer>>> answers = new ArrayList<>();
 
-    for (int i = 0; i < QueryPool.DEFAULT_THREADS + 5; i++) {
+    for (int i = 0; i < QueryPool.DEFAULT_THREADS; i++) {
       answers.add(client.call(Consistency.LINEARIZABLE, new Scan(i % 2 == 0), HOUR));
+      awaitRunning(i + 1);
       assertThat(cluster.<State>replica(1).read(it -> it.rows.get(0)).join()).isEqualTo(i + 1);
       cluster.propose(new Add());
     }
-    awaitRunning(QueryPool.DEFAULT_THREADS);
     isReleased = true;
 
     assertThat(answers.stream().map(it -> it.join().value()))
         .isEqualTo(IntStream.rangeClosed(1, answers.size()).boxed().toList());
+  }
+
+  @Test
+  void aQueryThatWaitsForAThreadKeepsNoOldVersion() {
+    var client = cluster.replica(1).client();
+    for (int i = 0; i < QueryPool.DEFAULT_THREADS; i++) {
+      var unused = client.call(Consistency.LOCAL, new Scan(false), HOUR);
+    }
+    awaitRunning(QueryPool.DEFAULT_THREADS);
+    var before = LATEST_ROWS.get();
+    var waiting = client.call(Consistency.LINEARIZABLE, new Scan(false), HOUR);
+    var first = Awaitility.await().until(LATEST_ROWS::get, it -> !it.equals(before));
+
+    cluster.propose(new Add());
+
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> {
+              System.gc();
+              return first.refersTo(null);
+            });
+    isReleased = true;
+    assertThat(waiting.join().value()).isPositive();
   }
 
   @Test

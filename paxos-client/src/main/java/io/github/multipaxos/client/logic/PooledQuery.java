@@ -16,15 +16,24 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One typed query on its way through a member: it gets a version inside a read, and then runs in
  * the pool (rule SV5). Thread-safe.
  *
+ * <p>A version keeps every row that commands replace after it. So a query that waits for a thread
+ * repeats its read, and exchanges its version for the new one. To begin the read only when a thread
+ * is free would leave that thread idle during each read, also for the other groups of its host.
+ *
  * @param <T> the answer, which may be encoded
  */
 public final class PooledQuery<T> {
+
+  /** A waiting query repeats its read after this time, and keeps no version for twice as long. */
+  private static final long RENEWAL_NANOS = 200_000_000;
 
   /** The part of a state machine that runs queries on versions of its state. */
   public interface Source {
@@ -48,15 +57,31 @@ public final class PooledQuery<T> {
     QueryTimer timerOf(Query<?, ?> query);
   }
 
+  /** Begins a read that takes a version, whose tables throw once the argument says so. */
+  public interface Read<T>
+      extends Function<BooleanSupplier, CompletableFuture<Answer<Supplier<T>>>> {}
+
   private final CompletableFuture<Answer<T>> result = new CompletableFuture<>();
+  private final Runnable task = this::run;
   private final long beganNanos;
   private final Duration timeout;
   private final Source source;
   private final BooleanSupplier isAbandoned;
   private final QueryTimer times;
+  private volatile Registration timer = () -> {};
 
   /** Whether the handler has thrown no refusal. Its caller gets one all the same. */
   private volatile boolean hasFailed;
+
+  /** The versions of the reads with lower numbers have been given up. */
+  private volatile int keptRead;
+
+  // The rest is guarded by this.
+  private @Nullable Answer<Supplier<T>> version;
+  private int reads;
+  private boolean isQueued;
+  private boolean isReading;
+  private boolean hasBegun;
 
   public PooledQuery(
       Source source, QueryTimer times, Duration timeout, BooleanSupplier isAbandoned) {
@@ -67,13 +92,13 @@ public final class PooledQuery<T> {
     this.isAbandoned = isAbandoned;
   }
 
-  public boolean hasEnded() {
+  private boolean hasEnded() {
     return result.isDone() || source.isClosed() || isAbandoned.getAsBoolean();
   }
 
   /** Does what {@link Source#prepare} does, for this query. */
-  public Supplier<Object> prepare(Query<?, ?> query, Moment at) {
-    Supplier<Object> work = source.prepare(query, at, this::hasEnded);
+  public Supplier<Object> prepare(Query<?, ?> query, Moment at, BooleanSupplier hasEnded) {
+    Supplier<Object> work = source.prepare(query, at, hasEnded);
     return () -> {
       try {
         return work.get();
@@ -84,27 +109,47 @@ public final class PooledQuery<T> {
     };
   }
 
-  /** Runs the work that a read returns. Cancelling the result ends the query. */
-  public CompletableFuture<Answer<T>> after(
-      CompletableFuture<Answer<Supplier<T>>> read, boolean isUrgent) {
-    Futures.when(read, Serial.DIRECT, work -> queue(work, source.pool(), isUrgent), this::fail);
+  /** Runs the work that the latest read returns. Cancelling the result ends the query. */
+  public CompletableFuture<Answer<T>> start(Read<T> read, boolean isUrgent) {
+    Futures.when(
+        read.apply(endOf(0)),
+        Serial.DIRECT,
+        work -> {
+          keep(work, isUrgent);
+          watch(read);
+        },
+        this::fail);
     return result;
   }
 
-  private void queue(Answer<Supplier<T>> work, QueryPool pool, boolean isUrgent) {
-    times.onVersion(work.slot());
-    Runnable task = () -> run(work);
-    if (!pool.offer(task, isUrgent)) {
+  private BooleanSupplier endOf(int read) {
+    return () -> read < keptRead || hasEnded();
+  }
+
+  /** Keeps the version of the latest read, and queues the query unless it has its place. */
+  private void keep(Answer<Supplier<T>> work, boolean isFirstInLine) {
+    synchronized (this) {
+      if (hasBegun) {
+        return;
+      }
+      version = work;
+      keptRead = reads;
+      isReading = false;
+      times.onVersion(work.slot());
+      if (isQueued) {
+        return;
+      }
+      isQueued = true;
+    }
+    QueryPool pool = source.pool();
+    if (!pool.offer(task, isFirstInLine)) {
       fail(
           new RejectedException(
               RejectionReason.OVERLOADED,
               QueryPool.MAX_WAITING
                   + " queries wait for a thread; retry after a pause, or raise query-threads",
               Duration.ofMillis(100)));
-      return;
     }
-    long leftNanos = ClientClock.bounded(timeout) - (source.clock().nanos() - beganNanos);
-    Registration timer = source.clock().after(Math.max(0, leftNanos), () -> fail(timedOut()));
     var unused =
         result.whenComplete(
             (answer, failure) -> {
@@ -116,7 +161,61 @@ public final class PooledQuery<T> {
             });
   }
 
-  private void run(Answer<Supplier<T>> work) {
+  /** Sets the timer for the next renewal, or for the timeout. */
+  private void watch(Read<T> read) {
+    ClientClock clock = source.clock();
+    long leftNanos = ClientClock.bounded(timeout) - (clock.nanos() - beganNanos);
+    timer =
+        leftNanos > RENEWAL_NANOS
+            ? clock.after(RENEWAL_NANOS, () -> renew(read))
+            : clock.after(Math.max(0, leftNanos), () -> fail(timedOut()));
+    if (result.isDone()) {
+      timer.close();
+    }
+  }
+
+  private void renew(Read<T> read) {
+    watch(read);
+    int number;
+    synchronized (this) {
+      if (hasBegun) {
+        return;
+      } else if (isReading) { // The member may be applying a long backlog.
+        version = null;
+        keptRead = reads;
+        return;
+      }
+      isReading = true;
+      number = ++reads;
+    }
+    // If a thread has passed the query by meanwhile, then it was first in line.
+    Futures.when(
+        read.apply(endOf(number)),
+        Serial.DIRECT,
+        work -> keep(work, /* isFirstInLine= */ true),
+        this::failUnlessBegun);
+  }
+
+  private void failUnlessBegun(Throwable failure) {
+    synchronized (this) {
+      if (hasBegun) {
+        return;
+      }
+    }
+    fail(failure);
+  }
+
+  private void run() {
+    Answer<Supplier<T>> work;
+    synchronized (this) {
+      work = version;
+      version = null;
+      isQueued = false;
+      hasBegun = work != null;
+    }
+    if (work == null) {
+      return;
+    }
     try {
       if (hasEnded()) {
         throw timedOut();

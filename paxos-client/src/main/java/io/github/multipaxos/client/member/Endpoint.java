@@ -253,16 +253,16 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     if (query instanceof Query<?, ?> typed && source != null) {
       PooledQuery<T> pooled =
           new PooledQuery<>(source, source.timerOf(typed), timeout, isAbandoned);
-      QuickRead<Answer<Supplier<T>>> prepare =
-          at -> {
-            Supplier<R> work = (Supplier<R>) pooled.prepare(typed, at);
-            return new Answer<>(
-                () ->
-                    Daemons.callWith(
-                        query.getClass().getClassLoader(), () -> runner.apply(() -> run(work))),
-                at.slot());
-          };
-      return pooled.after(read(level, prepare, timeout, isUrgent), isUrgent);
+      Function<BooleanSupplier, QuickRead<Answer<Supplier<T>>>> prepare =
+          hasEnded ->
+              at -> {
+                Supplier<R> work = (Supplier<R>) pooled.prepare(typed, at, hasEnded);
+                ClassLoader loader = query.getClass().getClassLoader();
+                return new Answer<>(
+                    () -> Daemons.callWith(loader, () -> runner.apply(() -> run(work))), at.slot());
+              };
+      return pooled.start(
+          hasEnded -> read(level, prepare.apply(hasEnded), timeout, isUrgent), isUrgent);
     }
     return read(
         level,

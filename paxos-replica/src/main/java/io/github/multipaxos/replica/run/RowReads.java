@@ -68,14 +68,17 @@ final class RowReads extends RowSource {
   private <T> CompletableFuture<T> run(
       BiFunction<Moment, BooleanSupplier, Supplier<T>> prepare, BooleanSupplier isAbandoned) {
     QueryTimer timer = new QueryTimer(times, times.pooled("paxos:rows"));
-    PooledQuery<T> query = new PooledQuery<>(pool, timer, TIMEOUT, isAbandoned);
-    Function<Moment, Answer<Supplier<T>>> read =
-        at -> {
-          Supplier<T> work = prepare.apply(at, query::hasEnded);
-          return new Answer<>(() -> Daemons.callWith(loader, work), at.slot());
-        };
-    return query
-        .after(node.read(Consistency.LINEARIZABLE, read, TIMEOUT), /* isUrgent= */ false)
+    PooledQuery.Read<T> read =
+        hasEnded ->
+            node.read(
+                Consistency.LINEARIZABLE,
+                at -> {
+                  Supplier<T> work = prepare.apply(at, hasEnded);
+                  return new Answer<>(() -> Daemons.callWith(loader, work), at.slot());
+                },
+                TIMEOUT);
+    return new PooledQuery<T>(pool, timer, TIMEOUT, isAbandoned)
+        .start(read, /* isUrgent= */ false)
         .thenApply(Answer::value);
   }
 }
