@@ -6,10 +6,9 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.port.Budget;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the connections of a server, or of one of its endpoints, use together, and what the server
@@ -44,52 +43,6 @@ final class Load {
   final LongAdder arrived;
   final LongAdder refused;
   final LongAdder overloaded;
-
-  /** An amount of which no more than a limit is in use. */
-  static final class Budget {
-    private final long limit;
-    private final @Nullable Budget whole;
-    private final AtomicLong used = new AtomicLong();
-
-    Budget(long limit) {
-      this(limit, null);
-    }
-
-    private Budget(long limit, @Nullable Budget whole) {
-      this.whole = whole;
-      this.limit = limit;
-    }
-
-    boolean take(long amount) {
-      if (used.getAndUpdate(now -> now + amount <= limit ? now + amount : now) + amount > limit) {
-        return false;
-      } else if (whole != null && !whole.take(amount)) {
-        used.addAndGet(-amount);
-        return false;
-      }
-      return true;
-    }
-
-    void give(long amount) {
-      used.addAndGet(-amount);
-      if (whole != null) {
-        whole.give(amount);
-      }
-    }
-
-    /** Returns a part of this budget: a half, or what one connection may use if that is more. */
-    Budget half(long perConnection) {
-      return new Budget(Math.max(limit / 2, perConnection), this);
-    }
-
-    long limit() {
-      return limit;
-    }
-
-    long used() {
-      return used.get();
-    }
-  }
 
   Load(Limits limits) {
     connections = new Budget(limits.connections());

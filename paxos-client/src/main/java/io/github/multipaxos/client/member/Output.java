@@ -2,6 +2,7 @@ package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.FramedConnection;
+import io.github.multipaxos.port.Budget;
 import io.netty.channel.Channel;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -30,9 +31,9 @@ final class Output {
 
   private final FramedConnection<?> connection;
   private final Channel channel;
-  private final Load.Budget budget;
-  private final Load.Budget unencodedResults;
-  private final Load.Budget largeResultBytes;
+  private final Budget budget;
+  private final Budget unencodedResults;
+  private final Budget largeResultBytes;
   private final Consumer<Throwable> dismiss;
 
   /** Replies that wait until the client has read earlier ones, so that renewals can pass them. */
