@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All groups of a host share {@code query-threads} threads. If 1,024 queries wait for one, the
  * member rejects further ones as {@code OVERLOADED}. Urgent queries have 64 further places, and get
- * the next free thread.
+ * the next free thread. A query that waits for long repeats its read, and so sees a later state.
  *
  * <p>When a query has timed out, or its connection or its replica has closed, its tables throw an
  * exception. That ends a scan. Nothing ends a loop that reads no table.

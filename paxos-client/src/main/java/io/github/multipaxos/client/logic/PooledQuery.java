@@ -81,7 +81,7 @@ public final class PooledQuery<T> {
   private int reads;
   private boolean isQueued;
   private boolean isReading;
-  private boolean hasBegun;
+  private volatile boolean hasBegun;
 
   public PooledQuery(
       Source source, QueryTimer times, Duration timeout, BooleanSupplier isAbandoned) {
@@ -193,16 +193,11 @@ public final class PooledQuery<T> {
         read.apply(endOf(number)),
         Serial.DIRECT,
         work -> keep(work, /* isFirstInLine= */ true),
-        this::failUnlessBegun);
-  }
-
-  private void failUnlessBegun(Throwable failure) {
-    synchronized (this) {
-      if (hasBegun) {
-        return;
-      }
-    }
-    fail(failure);
+        failure -> {
+          if (!hasBegun) {
+            fail(failure);
+          }
+        });
   }
 
   private void run() {
