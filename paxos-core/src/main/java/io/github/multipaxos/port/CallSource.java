@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +57,16 @@ public abstract class CallSource {
     /** Returns a plain value that {@link #call} can read. */
     @Nullable Object example();
 
-    /** Sends a plain request, and returns its plain result. Never throws, and never blocks. */
-    CompletableFuture<@Nullable Object> call(@Nullable Object request, Headers headers);
+    /**
+     * Sends a plain request, and returns its plain result. Never throws, and never blocks. The
+     * result of a query comes on the thread that has run it, so that no further one is made
+     * meanwhile.
+     *
+     * @param reserve gets the encoded size of the result at once, and throws if it has no room
+     * @param threads complete a command, since the thread that applies must not wait for that
+     */
+    CompletableFuture<@Nullable Object> call(
+        @Nullable Object request, Headers headers, IntConsumer reserve, Executor threads);
   }
 
   /**

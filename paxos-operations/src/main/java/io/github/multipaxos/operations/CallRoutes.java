@@ -1,5 +1,9 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.json.PlainJson;
 import io.github.multipaxos.port.CallSource;
@@ -188,21 +192,35 @@ final class CallRoutes {
       fail(exchange, source, type, CallProblems.invalid(400, String.valueOf(e.getMessage())));
       return;
     }
-    if (type.isCommand() && !threads.beginCommand(exchange)) {
+    if (type.isCommand() && threads.answers.used() > threads.answers.limit() / 4 * 3) {
+      throw new Refusal(CallProblems.OVERLOADED); // Its result might find no room.
+    } else if (type.isCommand() && !threads.beginCommand(exchange)) {
       throw new Refusal(CallProblems.CLOSED);
     }
     var unused =
-        type.call(request, headers)
-            .thenApply(result -> PlainJson.write(result) + "\n")
+        type.call(request, headers, bytes -> reserve(exchange, type, bytes), threads.workers)
+            .thenAccept(
+                result -> {
+                  var answer = new HttpAnswer(200, HttpAnswer.JSON, PlainJson.write(result) + "\n");
+                  reserve(exchange, type, answer.body().length);
+                  log.note(source.group(), type.name(), 200, exchange.client());
+                  exchange.send(answer);
+                })
             .whenComplete(
-                (json, failure) -> {
-                  if (failure == null) {
-                    log.note(source.group(), type.name(), 200, exchange.client());
-                    exchange.send(new HttpAnswer(200, HttpAnswer.JSON, json));
-                  } else {
+                (sent, failure) -> {
+                  if (failure != null) {
                     fail(exchange, source, type, problemOf(source, type, failure));
                   }
                 });
+  }
+
+  private static void reserve(Exchange exchange, RequestType type, int bytes) {
+    if (!exchange.reserve(bytes, type.isCommand())) {
+      String message = "too many large answers wait for their clients";
+      throw type.isCommand()
+          ? new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, message)
+          : new RejectedException(RejectionReason.OVERLOADED, message);
+    }
   }
 
   private static Problem problemOf(CallSource source, RequestType type, Throwable failure) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.port.Budget;
 import io.github.multipaxos.port.Problem;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class CallThreads implements AutoCloseable {
 
   private static final int THREADS = 4;
 
-  private final ThreadPoolExecutor workers =
+  final ThreadPoolExecutor workers =
       new ThreadPoolExecutor(
           THREADS,
           THREADS,
@@ -30,6 +31,12 @@ final class CallThreads implements AutoCloseable {
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
           task -> RequestThreads.daemon(task, "paxos-operations-calls"));
+
+  /** The large results and rows that wait for their clients. */
+  final Budget answers = new Budget(Runtime.getRuntime().maxMemory() / 4);
+
+  /** A read can be repeated, so reads leave a half to the results of commands. */
+  final Budget readAnswers = answers.half(0);
 
   // The rest is guarded by this.
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.github.multipaxos.port.Budget;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.DateFormatter;
@@ -45,6 +46,9 @@ final class Exchange {
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
           + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
+  /** An answer up to this size is bounded by the number of connections, and needs no budget. */
+  private static final int SMALL_BYTES = 16 << 10;
+
   private final HttpConnection connection;
   private final HttpRequest request;
   private final URI uri;
@@ -53,6 +57,7 @@ final class Exchange {
   private final HttpHeaders answerHeaders = new DefaultHttpHeaders(); // guarded by this
   private final AtomicBoolean hasEnded = new AtomicBoolean();
   private volatile Runnable onEnd = () -> {};
+  private Runnable giveBack = () -> {}; // guarded by this
 
   Exchange(
       HttpConnection connection,
@@ -155,6 +160,29 @@ final class Exchange {
     return isFirst;
   }
 
+  /**
+   * Takes room for the answer, in place of what it has, until the socket has taken the answer.
+   * Returns false if there is none. Called by any thread.
+   */
+  synchronized boolean reserve(long bytes, boolean isOfCommand) {
+    release();
+    Budget reads = connection.calls().readAnswers;
+    Budget budget = isOfCommand ? connection.calls().answers : reads;
+    long amount = Math.min(bytes, reads.limit()); // so that any one answer fits
+    if (bytes > SMALL_BYTES && !hasEnded.get()) {
+      if (!budget.take(amount)) {
+        return false;
+      }
+      giveBack = () -> budget.give(amount);
+    }
+    return true;
+  }
+
+  private synchronized void release() {
+    giveBack.run();
+    giveBack = () -> {};
+  }
+
   byte[] content() {
     return content;
   }
@@ -193,7 +221,7 @@ final class Exchange {
                 : Unpooled.wrappedBuffer(answer.body()));
     response.headers().set(headers(answer.type(), answer.body().length));
     own.forEach(response.headers()::set);
-    connection.finish(response);
+    connection.finish(response, this::release);
   }
 
   /** Begins an answer whose content is too large for the memory. Blocks like {@link #stream}. */
@@ -209,12 +237,13 @@ final class Exchange {
   }
 
   void endStream() {
-    connection.finish(LastHttpContent.EMPTY_LAST_CONTENT);
+    connection.finish(LastHttpContent.EMPTY_LAST_CONTENT, this::release);
   }
 
   /** Closes the connection, so that the client notices a missing or incomplete answer. */
   void abort() {
     var unused = end();
+    release();
     HttpConnection.abort(connection.channel());
   }
 

@@ -60,8 +60,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private static final String TOO_LARGE =
       "the request is larger than 128 KiB, or has more than 200 headers\n";
 
-  /** Where a connection waits between two requests, and within one. */
-  record Waiting(WaitingClients idle, WaitingClients slow) {}
+  /** Where a connection waits between two requests, within one, and within an answer. */
+  record Waiting(WaitingClients idle, WaitingClients slow, WaitingClients reading) {}
 
   private final Channel channel;
   private final Waiting others;
@@ -301,19 +301,23 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     return channel;
   }
 
+  CallThreads calls() {
+    return calls;
+  }
+
   /** Writes the end of an answer, and then turns to the next request. Thread-safe. */
-  void finish(LastHttpContent end) {
+  void finish(LastHttpContent end, Runnable onWritten) {
     try {
-      channel.eventLoop().execute(() -> write(end));
+      channel.eventLoop().execute(() -> write(end, onWritten));
     } catch (RejectedExecutionException e) {
       end.release(); // the server has closed all connections
     }
   }
 
-  private void write(LastHttpContent end) {
-    var written = channel.writeAndFlush(end);
+  private void write(LastHttpContent end, Runnable onWritten) {
+    var written = channel.writeAndFlush(end).addListener(done -> onWritten.run());
     if (!written.isDone()) {
-      waitIn(waiting().slow());
+      waitIn(waiting().reading());
     }
     var unused = written.addListener(done -> next(done.isSuccess()));
   }

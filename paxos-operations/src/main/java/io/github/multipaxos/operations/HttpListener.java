@@ -77,6 +77,7 @@ final class HttpListener implements AutoCloseable {
     WaitingClients encryptedCallers = new WaitingClients(MAX_IDLE_CALLERS, limit);
     WaitingClients slow = new WaitingClients(MAX_SLOW, limit);
     WaitingClients slowCallers = new WaitingClients(MAX_SLOW, limit);
+    WaitingClients readingCallers = new WaitingClients(MAX_IDLE_CALLERS, limit);
     boolean hadValues = FastThreadLocal.size() > 0; // They may be the application's.
     ChannelFuture bound =
         new ServerBootstrap()
@@ -96,8 +97,8 @@ final class HttpListener implements AutoCloseable {
                     WaitingClients callers = context.isEmpty() ? plainCallers : encryptedCallers;
                     new HttpConnection(
                             channel,
-                            new HttpConnection.Waiting(idle, slow),
-                            new HttpConnection.Waiting(callers, slowCallers),
+                            new HttpConnection.Waiting(idle, slow, slow),
+                            new HttpConnection.Waiting(callers, slowCallers, readingCallers),
                             threads,
                             calls,
                             handler)

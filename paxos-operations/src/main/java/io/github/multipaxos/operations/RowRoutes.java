@@ -30,6 +30,8 @@ final class RowRoutes {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.operations.rows");
   private static final String LINES = "application/x-ndjson";
   private static final Pattern OF_TABLE = Pattern.compile("(?s)/tables/(.+)/(row|rows|count)");
+  private static final HttpAnswer BUSY =
+      text(503, "too many large answers wait for their clients; retry, or ask for fewer rows");
 
   private volatile boolean isOn;
 
@@ -81,6 +83,7 @@ final class RowRoutes {
     }
     var unused =
         answer
+            .thenApply(it -> exchange.reserve(it.body().length, false) ? it : noted(BUSY, exchange))
             .exceptionally(failure -> noted(failed(failure, audience), exchange))
             .thenAccept(exchange::send);
   }

@@ -12,6 +12,7 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.logic.LinkedClient;
+import io.github.multipaxos.client.logic.Serial;
 import io.github.multipaxos.client.logic.TraceHeaders;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -25,6 +26,7 @@ import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.format.PlainSchemas;
 import io.github.multipaxos.table.format.PlainType;
 import io.github.multipaxos.table.schema.CodecAccess;
+import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.lang.reflect.Type;
 import java.util.Collection;
@@ -37,6 +39,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +128,7 @@ public final class ReplicaCalls extends CallSource {
 
   private PaxosClient<?, ?, ?> openClient() {
     try {
-      return client.get();
+      return client.get().on(Serial.DIRECT);
     } catch (IllegalStateException e) {
       throw new RejectedException(RejectionReason.STOPPED, "the replica is closed").withCause(e);
     }
@@ -133,6 +137,7 @@ public final class ReplicaCalls extends CallSource {
   private final class TypedRequest implements RequestType {
     private final String name;
     private final boolean isCommand;
+    private final @Nullable ClassLoader loader;
     private final PlainType request;
     private final PlainType result;
     private final Codec<Object> resultCodec;
@@ -140,6 +145,7 @@ public final class ReplicaCalls extends CallSource {
     TypedRequest(String name, Class<?> request, Type result) {
       this.name = name;
       this.isCommand = Command.class.isAssignableFrom(request);
+      this.loader = request.getClassLoader();
       this.request = CodecAccess.get().plainTypeOf(request, converters);
       this.result = CodecAccess.get().plainTypeOf(result, converters);
       this.resultCodec = Results.of(result, converters).codec();
@@ -161,13 +167,18 @@ public final class ReplicaCalls extends CallSource {
     }
 
     @Override
-    public CompletableFuture<@Nullable Object> call(@Nullable Object plain, Headers headers) {
+    public CompletableFuture<@Nullable Object> call(
+        @Nullable Object plain, Headers headers, IntConsumer reserve, Executor threads) {
       try {
         Object read = read(plain);
         PaxosClient<?, ?, ?> open = openClient();
         TraceHeaders caller = TraceHeaders.of(headers.traceparent(), headers.tracestate());
-        return LinkedClient.serve(open, read, caller, () -> send(open, read, headers))
-            .<@Nullable Object>thenApply(this::written)
+        CompletableFuture<?> kept =
+            LinkedClient.serve(open, read, caller, () -> send(open, read, headers))
+                .whenComplete(
+                    (value, failure) -> reserve.accept(failure == null ? sizeOf(value) : 0));
+        return (isCommand ? kept.whenCompleteAsync((value, failure) -> {}, threads) : kept)
+            .<@Nullable Object>thenApply(value -> writing(() -> result.toPlain(value)))
             .exceptionallyCompose(e -> CompletableFuture.failedFuture(certain(e, plain, read)));
       } catch (RuntimeException e) {
         return CompletableFuture.failedFuture(e);
@@ -214,11 +225,19 @@ public final class ReplicaCalls extends CallSource {
 
     /** Gives a result the bound and the failures that it has on its way to a remote client. */
     @SuppressWarnings("NullAway") // The codec takes a null.
-    private @Nullable Object written(@Nullable Object value) {
+    private int sizeOf(@Nullable Object value) {
+      byte[] bytes =
+          writing(() -> BoundedCodec.tryEncode(resultCodec, value, BoundedCodec.ANSWER_BYTES));
+      if (bytes != null) {
+        return bytes.length;
+      }
+      String message = "the result of " + name + " is too large";
+      throw isCommand ? lost(message) : new RejectedException(RejectionReason.TOO_LARGE, message);
+    }
+
+    private <T> @Nullable T writing(Supplier<@Nullable T> step) {
       try {
-        if (BoundedCodec.tryEncode(resultCodec, value, BoundedCodec.ANSWER_BYTES) != null) {
-          return result.toPlain(value);
-        }
+        return Daemons.callWith(loader, step);
       } catch (RuntimeException | StackOverflowError e) {
         // The message may quote the result, so nobody learns it.
         String message = "the result of " + name + " cannot be written";
@@ -226,8 +245,6 @@ public final class ReplicaCalls extends CallSource {
             ? lost(message).withCode(ErrorCodes.CODEC_FAILED)
             : RefusedException.invalid(message).withCode(ErrorCodes.CODEC_FAILED);
       }
-      String message = "the result of " + name + " is too large";
-      throw isCommand ? lost(message) : new RejectedException(RejectionReason.TOO_LARGE, message);
     }
 
     private static OutcomeUnknownException lost(String message) {

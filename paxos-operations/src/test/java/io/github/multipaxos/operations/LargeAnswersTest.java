@@ -1,0 +1,222 @@
+package io.github.multipaxos.operations;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.port.CallSource;
+import io.github.multipaxos.port.RowSource;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.request.Command;
+import io.github.multipaxos.request.Query;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Large answers of a port whose budget other answers have taken (rule SV14). */
+class LargeAnswersTest {
+  private static final int LARGE = 100_000;
+  private static final Set<String> WRITERS = ConcurrentHashMap.newKeySet();
+
+  record State(Table<Integer, String> texts) {}
+
+  static final class Texts extends TableMachine<State, Request, Object> {
+    void keep(String text) {
+      state().texts().put(0, text);
+    }
+  }
+
+  sealed interface Request {}
+
+  /** Notes the threads that encode it, or write its JSON. */
+  record Text(String text) {
+    @Override
+    public String text() {
+      WRITERS.add(Thread.currentThread().getName().replaceAll("-\\d+$", ""));
+      return text;
+    }
+  }
+
+  record Write(int length) implements Request, Command<Texts, Text> {
+    @Override
+    public Text applyTo(Texts machine, Moment at) {
+      machine.keep("x".repeat(length));
+      return new Text("x".repeat(length));
+    }
+  }
+
+  record Read(int length) implements Request, Query<State, Text> {
+    @Override
+    public Text readFrom(State state, Moment at) {
+      return new Text("x".repeat(length));
+    }
+  }
+
+  private final BlockingQueue<Exchange> postponed = new LinkedBlockingQueue<>();
+  private final List<Socket> clients = new ArrayList<>();
+  private Replica<State, Request, Object> replica;
+  private HttpListener port;
+
+  @BeforeEach
+  void start(@TempDir Path data) throws IOException {
+    Map<String, Object> settings =
+        Map.of(
+            "development", true, "data", data, "status.listen", "127.0.0.1:" + Loopback.freePort());
+    replica = Replica.start(new Texts(), Settings.of(settings));
+    replica.whenReady().join();
+    Routes routes =
+        (Routes)
+            Proxy.newProxyInstance(
+                Routes.class.getClassLoader(),
+                new Class<?>[] {Routes.class},
+                (proxy, method, arguments) ->
+                    switch (method.getName()) {
+                      case "calls" -> CallSource.of(replica.node()).orElseThrow();
+                      case "rows" -> RowSource.of(replica.node()).orElseThrow();
+                      default -> false;
+                    });
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    port = new HttpListener(any, Optional.empty(), Duration.ofDays(1), Runnable::run);
+    var calls = new CallRoutes(new AccessControl(Optional.empty(), () -> "texts"), port.calls());
+    RowRoutes rows = new RowRoutes();
+    calls.switchOn();
+    rows.switchOn();
+    port.start(
+        exchange -> {
+          if (exchange.path().equals("/requests/Later")) {
+            postponed.add(exchange);
+          } else if (RowRoutes.serves(exchange.path())) {
+            rows.handle(exchange, routes, exchange.path(), Audience.OPERATOR);
+          } else {
+            calls.handle(exchange, routes);
+          }
+        });
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    for (Socket client : clients) {
+      client.close();
+    }
+    port.close();
+    replica.close();
+  }
+
+  private Socket send(String line, String json) throws IOException {
+    Socket socket = new Socket();
+    clients.add(socket);
+    socket.setReceiveBufferSize(4096);
+    socket.connect(port.address());
+    String text =
+        line
+            + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Type: application/json"
+            + "\r\nContent-Length: %s\r\n\r\n%s".formatted(json.length(), json);
+    socket.getOutputStream().write(text.getBytes(UTF_8));
+    return socket;
+  }
+
+  private static String rest(Socket socket) throws IOException {
+    return new String(socket.getInputStream().readAllBytes(), UTF_8);
+  }
+
+  private String call(String name, int length) throws IOException {
+    return rest(send("POST /requests/" + name, "{\"length\":" + length + "}"));
+  }
+
+  private String rows() throws IOException {
+    return rest(send("GET /tables/texts/rows", ""));
+  }
+
+  /** Returns an exchange that has a half of the budget. */
+  private Exchange takeAHalf(boolean isOfCommand) throws Exception {
+    send("POST /requests/Later", "");
+    Exchange exchange = postponed.take();
+    assertThat(exchange.reserve(Long.MAX_VALUE, isOfCommand)).isTrue();
+    return exchange;
+  }
+
+  @Test
+  void rejectsLargeReadsUntilTheSocketHasTakenTheOthersAndLeavesRoomForCommands() throws Exception {
+    Exchange other = takeAHalf(false);
+    Socket slow = clients.get(0);
+    other.send(HttpAnswer.text("x".repeat(32 << 20)));
+    assertThat(slow.getInputStream().read()).isEqualTo('H');
+
+    assertThat(call("Write", LARGE)).startsWith("HTTP/1.1 200");
+    assertThat(call("Read", 10)).startsWith("HTTP/1.1 200");
+    assertThat(call("Read", LARGE)).startsWith("HTTP/1.1 503").contains("Retry-After: 1");
+    assertThat(rows()).startsWith("HTTP/1.1 503").contains("too many large answers");
+
+    rest(slow);
+    assertThat(call("Read", LARGE)).startsWith("HTTP/1.1 200");
+    assertThat(rows()).startsWith("HTTP/1.1 200");
+    takeAHalf(false);
+    takeAHalf(true); // Nothing else is left in the budget.
+  }
+
+  @Test
+  void sendsNoCommandWhoseResultWouldFindNoRoom() throws Exception {
+    takeAHalf(false);
+    Exchange other = takeAHalf(true);
+
+    assertThat(call("Write", LARGE)).startsWith("HTTP/1.1 503").contains("\"mayBeApplied\":false");
+
+    assertThat(replica.read(it -> it.texts().size()).join()).isZero();
+    other.abort();
+    assertThat(call("Write", LARGE)).startsWith("HTTP/1.1 200");
+  }
+
+  @Test
+  void writesJsonOnlyOnThreadsWhoseNumberIsBounded() throws IOException {
+    WRITERS.clear();
+
+    call("Read", LARGE);
+
+    assertThat(WRITERS).isNotEmpty().isSubsetOf("paxos-queries", "paxos-operations-calls");
+  }
+
+  @Test
+  void chargesTheResultOfACommandBeforeItWaitsForAThread() {
+    var write = CallSource.of(replica.node()).orElseThrow().requests().get("Write");
+    var headers = new CallSource.Headers(null, Duration.ZERO, null, null);
+    CompletableFuture<Integer> charged = new CompletableFuture<>();
+
+    var result = write.call(Map.of("length", (long) LARGE), headers, charged::complete, task -> {});
+
+    assertThat(charged.join()).isGreaterThan(LARGE);
+    assertThat(result).isNotDone();
+  }
+
+  @Test
+  void displacesNoCallerThatReadsItsAnswerSlowly() throws Exception {
+    HttpAnswer answer = HttpAnswer.text("x".repeat(5 << 20));
+    for (int i = 0; i <= HttpListener.MAX_SLOW + 1; i++) {
+      Socket caller = send("POST /requests/Later", "");
+      postponed.take().send(answer);
+      assertThat(caller.getInputStream().read()).isEqualTo('H');
+    }
+
+    assertThat(rest(clients.get(0)).length()).isGreaterThan(answer.body().length);
+  }
+}
