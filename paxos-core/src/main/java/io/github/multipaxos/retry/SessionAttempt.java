@@ -20,8 +20,8 @@ public final class SessionAttempt {
             && unknown.code().equals(UnknownOutcomeReason.RESULT_LOST.name())
         ? new OutcomeUnknownException(
             UnknownOutcomeReason.DEADLINE,
-            "the command may have been applied; the node caught up from a snapshot, and has not"
-                + " seen the reply of the session")
+            "the command may have been applied; the node caught up from a snapshot or had no room,"
+                + " and lacks the reply of the session")
         : ofProposal;
   }
 }

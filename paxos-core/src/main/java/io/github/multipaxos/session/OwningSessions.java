@@ -5,6 +5,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.Rerun;
 import io.github.multipaxos.wrapper.TimerTurn;
@@ -112,9 +113,11 @@ public final class OwningSessions<C, R>
         expired.remove();
       }
       SessionCommand<C> command = request.commandOrNull();
-      return new SessionResponse<>(
-          at.slot(),
-          command == null ? new SessionReply.KeptAlive<>() : apply(request, command, at));
+      SessionReply<R> reply =
+          command == null ? new SessionReply.KeptAlive<>() : apply(request, command, at);
+      SessionResponse<R> response = new SessionResponse<>(at.slot(), reply);
+      LostResults.markSize(response, LostResults.largeBytesOf(reply));
+      return response;
     } catch (Rerun e) {
       isPastTimers = true;
       throw e;

@@ -185,6 +185,7 @@ public final class SessionMachine<C, R>
     try {
       encoded = BoundedCodec.tryEncode(resultCodec, result, budget);
       isOversized = encoded == null;
+      LostResults.markSize(reply, encoded == null ? budget : encoded.length);
     } catch (Throwable e) { // the command has taken effect, and would fail alike on every replica
       lose(reply, "its result cannot be encoded", e);
     }

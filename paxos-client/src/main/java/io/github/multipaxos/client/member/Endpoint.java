@@ -189,10 +189,6 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     return offer.window(maxCommands);
   }
 
-  int takeResultBytes() {
-    return offer.takeResultBytes();
-  }
-
   /** Proposes an Open, a KeepAlive or a Close of a client that has only a few in flight. */
   CompletableFuture<SessionResponse<R>> proposeReserved(
       SessionRequest<C> request, Duration timeout) {

@@ -7,6 +7,7 @@ import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.port.Budget;
+import io.github.multipaxos.retry.LostResults;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -55,7 +56,7 @@ final class Load {
     arrivingBytes = new Budget(2 * limits.bytes() + Protocol.ENVELOPE_BYTES);
     unsentBytes = new Budget(MAX_UNSENT_BYTES);
     unencodedResults = new Budget(WindowOffer.MAX_COMMANDS);
-    largeResultBytes = new Budget(Math.max(MAX_UNSENT_BYTES, Runtime.getRuntime().maxMemory() / 4));
+    largeResultBytes = new Budget(LostResults.MAX_WAITING_BYTES);
     essentialWatches = new LongAdder();
     arrived = new LongAdder();
     refused = new LongAdder();

@@ -41,9 +41,6 @@ final class Requests<C, R> {
   /** An answer up to this size is bounded by the number of requests, and needs no budget. */
   private static final int SMALL_ANSWER_BYTES = 1024;
 
-  /** A whole window of results up to this size takes no more heap than the stored ones. */
-  private static final int LARGE_RESULT_BYTES = 64 << 10;
-
   private final Output output;
   private final LoopQueue loop;
   private final Gate<C, R, ?> gate;
@@ -244,12 +241,8 @@ final class Requests<C, R> {
 
     /** Drops a large result that the heap may have no room for, before more are produced. */
     private SessionResponse<R> keep(SessionResponse<R> response) {
-      int encoded = gate.endpoint().takeResultBytes();
-      if (isWide
-          && encoded > LARGE_RESULT_BYTES
-          && response.reply() instanceof SessionReply.Applied
-          // The size is that of a later result if the node has held this one back.
-          && response.slot() > gate.endpoint().node().status().appliedSlot()) {
+      int encoded = isWide ? LostResults.largeBytesOf(response) : 0;
+      if (encoded > 0) {
         if (!load.largeResultBytes.take(encoded)) {
           return new SessionResponse<>(response.slot(), new SessionReply.ResultDropped<>());
         }

@@ -44,9 +44,6 @@ final class WindowOffer {
   /** Spares a run of commands the lookup. */
   private volatile @Nullable InNode latest;
 
-  /** Written and read by the thread that applies commands; a race only spoils an estimate. */
-  private int lastResultBytes;
-
   WindowOffer(SessionLimits limits) {
     this.limits = limits;
     this.resultBytes = (int) Math.min(MeanSize.WINDOW_BYTES, limits.maxCachedBytes() / 16);
@@ -63,20 +60,7 @@ final class WindowOffer {
 
   /** Returns the codec for the sessions, which also tells them all that clients read. */
   <R> Codec<R> measuringResults(Codec<R> codec, AnswerSchema answers) {
-    return new Measuring<>(
-        codec.withNulls(),
-        bytes -> {
-          results.add(bytes);
-          lastResultBytes = bytes;
-        },
-        List.of(answers));
-  }
-
-  /** Returns the size of the result of the command that has just been applied, once. */
-  int takeResultBytes() {
-    int bytes = lastResultBytes;
-    lastResultBytes = 0;
-    return bytes;
+    return new Measuring<>(codec.withNulls(), results::add, List.of(answers));
   }
 
   /** Returns how many commands a session may have in flight; 0 if none may be wide. */

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.apply;
 
+import io.github.multipaxos.retry.LostResults;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
@@ -28,8 +29,9 @@ public final class HeldAnswers {
   private volatile long awaitedSlot;
   private volatile long hashNanos;
   private volatile boolean isDue;
+  private long largeBytes;
 
-  private record Result(long slot, BooleanSupplier isPending, Runnable answer) {}
+  private record Result(long slot, int largeBytes, BooleanSupplier isPending, Runnable answer) {}
 
   HeldAnswers(Runnable wakeProtocol, Runnable wakeApplier) {
     this.wakeProtocol = wakeProtocol;
@@ -64,11 +66,14 @@ public final class HeldAnswers {
     return slot > limit || !results.isEmpty();
   }
 
-  void addResult(long slot, BooleanSupplier isPending, Runnable answer) {
+  /** Adds an answer, or the loss of its result if the bytes of that large result do not fit. */
+  void addResult(long slot, int bytes, BooleanSupplier isPending, Runnable answer, Runnable loss) {
     while (!results.isEmpty() && !results.element().isPending.getAsBoolean()) {
-      results.remove(); // Its caller's time is over.
+      largeBytes -= results.remove().largeBytes; // Its caller's time is over.
     }
-    results.add(new Result(slot, isPending, answer));
+    boolean fits = largeBytes + bytes <= LostResults.MAX_WAITING_BYTES;
+    largeBytes += fits ? bytes : 0;
+    results.add(new Result(slot, fits ? bytes : 0, isPending, fits ? answer : loss));
     await(slot);
   }
 
@@ -129,6 +134,7 @@ public final class HeldAnswers {
     long through = limit;
     events.accept(through);
     while (!results.isEmpty() && results.element().slot <= through) {
+      largeBytes -= results.element().largeBytes;
       results.remove().answer.run();
     }
 

@@ -14,6 +14,7 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.SafetyViolation;
+import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
 import io.github.multipaxos.watch.Feed;
@@ -168,6 +169,34 @@ class NewReleaseTest {
 
     assertThat(cluster.node(2).status().failure()).isPresent();
     assertThat(driver.await(read(1, Consistency.LINEARIZABLE))).isEqualTo(110);
+  }
+
+  @Test
+  void holdsLargeResultsOnlyWithinTheirPartOfTheHeap() {
+    int fitting = (int) (LostResults.MAX_WAITING_BYTES >> 26);
+    found(3);
+    start(
+        2,
+        new Account() {
+          @Override
+          public Long apply(Long amount, Moment at) {
+            Long result = super.apply(amount, at);
+            LostResults.markSize(result, amount > 1000 ? 1 << 26 : 0);
+            return result;
+          }
+        });
+    driver.await(cluster.node(2).whenReady());
+
+    for (int round = 0; round < 2; round++) {
+      var held = Stream.generate(() -> cluster.node(2).propose(2000L)).limit(fitting).toList();
+      CompletableFuture<Long> beyond = cluster.node(2).propose(2000L);
+      CompletableFuture<Long> small = cluster.node(2).propose(1L);
+      driver.advance(SETTLED);
+
+      assertThat(held).allSatisfy(it -> assertThat(it).isCompletedWithValue(2000L));
+      assertThatThrownBy(() -> beyond.getNow(null)).hasMessageContaining("had no room");
+      assertThat(small).isCompletedWithValue(1L);
+    }
   }
 
   @Test
