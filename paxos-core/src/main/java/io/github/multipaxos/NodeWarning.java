@@ -127,7 +127,7 @@ public final class NodeWarning {
   /**
    * This node leads, but the rows of an outbox wait. Their consumer fails, does not return or is
    * missing on this node; or no majority confirms the rows; or their removal fails; or none has
-   * been delivered for a minute.
+   * been delivered for a minute. A leader that is behind its log assumes that there are rows.
    */
   public static final String DELIVERY_FAILED = "DELIVERY_FAILED";
 

@@ -19,11 +19,6 @@ public final class Stall {
     this.nanos = nanos;
   }
 
-  /** Returns whether the last call of {@link #hasLasted} has found work, without progress since. */
-  public synchronized boolean isWaiting() {
-    return isWaiting;
-  }
-
   public synchronized void onProgress() {
     isWaiting = false;
   }

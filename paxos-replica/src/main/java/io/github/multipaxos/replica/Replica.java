@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
@@ -45,7 +46,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -134,7 +134,8 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private volatile @Nullable ClientServer server;
   private volatile @Nullable Settings unserved; // until serve(…) has used them
   private volatile Runnable closeStatus = () -> {};
-  private volatile BooleanSupplier leads = () -> false; // the node asks for warnings as it starts
+  // The node asks for warnings as it starts.
+  private volatile Supplier<Optional<NodeStatus>> asLeader = Optional::empty;
   private volatile Optional<Migrator> migrator = Optional.empty();
   private boolean isClosed;
 
@@ -151,16 +152,16 @@ public final class Replica<S, C, R> implements AutoCloseable {
     Runner<S, C> runner = served.runner();
     Supplier<List<NodeWarning>> warnings =
         () -> {
-          boolean isLeader = leads.getAsBoolean();
+          Optional<NodeStatus> leader = asLeader.get();
           List<String> due =
               served
                   .tables()
-                  .filter(it -> isLeader)
+                  .filter(it -> leader.isPresent())
                   .map(it -> it.outboxes().withRows())
                   .orElse(List.of());
           return Stream.of(
                   runner.warnings().stream(),
-                  outboxes.warnings(isLeader, due).stream(),
+                  outboxes.warnings(leader, due).stream(),
                   migrator.flatMap(Migrator::warning).stream())
               .flatMap(it -> it)
               .toList();
@@ -180,7 +181,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
     served.tables().ifPresent(it -> it.queries().offerRows(node));
     served.tables().ifPresent(it -> it.tryTimersOn(node));
     trials = new Trials<>(node, served.service(), served, request -> true);
-    leads = () -> endpoint.node().status().role() == Role.LEADER;
+    asLeader = () -> Optional.of(node.status()).filter(it -> it.role() == Role.LEADER);
     migrator =
         served
             .tables()

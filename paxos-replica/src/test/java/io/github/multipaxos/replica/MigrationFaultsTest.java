@@ -187,6 +187,21 @@ class MigrationFaultsTest {
     }
   }
 
+  @Test
+  void theLeaderWarnsAfterAMinuteIfItHasYetToApplyTheVersion() {
+    try (var cluster = new DrivenReplicas(1, MigratedJobs::new, Map.of("upgrade-delay", "0s"))) {
+      cluster.rest();
+      cluster.propose(1, new Fill(JOBS));
+      cluster.process(1).holdStateMachine(true);
+      var unused = cluster.node(1).changeMembers(MembershipEdit::upgrade);
+      cluster.assertQuietFor(55, () -> stall(cluster, 1));
+
+      cluster.rest();
+
+      assertThat(stall(cluster, 1)).contains("'jobs'", "no step has ended for a minute");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, 30})
   void theLeaderWarnsAfterAMinuteIfItsStepsTimeOut(int secondsWithoutTask) {

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -227,7 +228,7 @@ class OutboxTest {
     Table<Long, Integer> all = Transactions.of(office).store().version().mails();
     AtomicLong seconds = new AtomicLong();
     Outboxes outboxes = new Outboxes();
-    Supplier<List<NodeWarning>> warnings = () -> outboxes.warnings(true, List.of("State.mails"));
+    Supplier<List<NodeWarning>> warnings = () -> outboxes.warnings(Optional.empty(), List.of("State.mails"));
     CompletableFuture<Outbox.Version<Integer>> read = new CompletableFuture<>();
     CompletableFuture<List<NodeWarning>> first = new CompletableFuture<>();
     var outbox =
@@ -425,6 +426,23 @@ class OutboxTest {
       driven.process(1).holdStateMachine(false);
       driven.rest();
       assertThat(warningsAboutMails(driven)).isEmpty();
+      receiver.assertHasStored(numbers(0, 3));
+    }
+  }
+
+  @Test
+  void aLeaderWhoseReplayHasYetToReachTheRowsWarnsAfterAMinute() {
+    try (var driven = new DrivenReplicas(1, () -> new Office(true, NEVER))) {
+      driven.propose(1, new Add(0, 3));
+      driven.start(1, () -> new Office(true, NEVER));
+      driven.process(1).holdStateMachine(true);
+      var unused = driven.<State>replica(1).deliver(State::mails, Sent::new, receiver);
+
+      assertWarnsAfterAMinute(driven, "none has been delivered for a minute");
+
+      driven.process(1).holdStateMachine(false);
+      driven.rest();
+      driven.assertQuietFor(70, () -> String.join("\n", warningsAboutMails(driven)));
       receiver.assertHasStored(numbers(0, 3));
     }
   }

@@ -104,7 +104,6 @@ public final class Outbox<V> implements SteppedTask {
   private volatile @Nullable String problem;
   private volatile @Nullable Wait call;
   private volatile boolean isUnconfirmed;
-  private volatile boolean isInTerm;
 
   public Outbox(Source source, Node<V> node, Delivery<V> consumer, int maxRows) {
     this.size = new BatchSize(maxRows, node.nanos.getAsLong());
@@ -125,7 +124,6 @@ public final class Outbox<V> implements SteppedTask {
 
   @Override
   public Next begin(Grant grant) {
-    isInTerm = true;
     source.hashListeners.add(onHashed);
     return new Term(grant).rest(0);
   }
@@ -134,7 +132,6 @@ public final class Outbox<V> implements SteppedTask {
   public void end() {
     problem = null; // The next leader has the rows now.
     isUnconfirmed = false;
-    isInTerm = false;
     waitingRows = 0;
     source.hashListeners.remove(onHashed);
     versions.forgetThrough(Long.MAX_VALUE);
@@ -356,13 +353,11 @@ public final class Outbox<V> implements SteppedTask {
   /**
    * Returns why rows wait. Called by any thread.
    *
-   * @param isDue whether this replica leads, and the table has rows
+   * @param isDue whether this replica leads, and the table has rows or may have some in the log
    */
-  Optional<NodeWarning> warning(boolean leads, boolean isDue) {
+  Optional<NodeWarning> warning(boolean isDue) {
     Wait current = call;
-    // A leader that replays its log passes old removals, which empty the table and are no progress.
-    boolean mayHaveRows = leads && !isInTerm && stall.isWaiting();
-    boolean isLate = stall.hasLasted(isDue || mayHaveRows);
+    boolean isLate = stall.hasLasted(isDue);
     // Rows wait before the call begins, so a call that took most of their minute is the cause.
     long patience = isLate ? HANGS_AFTER.toNanos() / 2 : HANGS_AFTER.toNanos();
     String why =

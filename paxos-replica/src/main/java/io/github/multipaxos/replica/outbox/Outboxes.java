@@ -1,10 +1,12 @@
 package io.github.multipaxos.replica.outbox;
 
+import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
@@ -30,12 +32,16 @@ public final class Outboxes {
   /**
    * Returns why rows wait.
    *
+   * @param leader the status of this replica, if it leads
    * @param due the outboxes whose rows this replica should be delivering
    */
-  public List<NodeWarning> warnings(boolean leads, List<String> due) {
+  public List<NodeWarning> warnings(Optional<NodeStatus> leader, List<String> due) {
+    // The rest of the log may add rows, and its old removals are no progress.
+    boolean isBehind =
+        leader.filter(it -> it.appliedSlot() < it.knownSlot() && !it.stalled().isZero()).isPresent();
     return Stream.concat(
             byName.values().stream()
-                .flatMap(it -> it.warning(leads, due.contains(it.name())).stream()),
+                .flatMap(it -> it.warning(isBehind || due.contains(it.name())).stream()),
             due.stream().filter(it -> !byName.containsKey(it)).map(Outboxes::withoutConsumer))
         .toList();
   }
