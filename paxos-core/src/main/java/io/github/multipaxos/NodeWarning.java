@@ -184,9 +184,9 @@ public final class NodeWarning {
   public static final String TIMER_STALLED = "TIMER_STALLED";
 
   /**
-   * A migration of a {@code TableMachine} does not get on: its function throws for a row, a step
-   * was skipped, the tables are full, or a lagging member or an overload has held it up for a
-   * minute. The cluster serves as usual, and no row is lost.
+   * A migration of a {@code TableMachine} does not get on: its function throws or hangs for a row,
+   * a step was skipped, the tables are full, or a lagging member or an overload has held it up for
+   * a minute. The cluster serves as usual, and no row is lost.
    */
   public static final String MIGRATION_STALLED = "MIGRATION_STALLED";
 

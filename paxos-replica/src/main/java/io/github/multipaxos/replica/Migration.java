@@ -26,8 +26,10 @@ public interface Migration<K, V> {
    * migration had yet to reach.
    *
    * <p>The leader also calls it in a trial, which it undoes, to learn how many rows fit into a
-   * step. So a function that never returns can hang one leader after the other before any step has
-   * reached that row. Restart those members with a release that repairs it.
+   * step. So a function that never returns hangs only the leader, which names the key in a warning
+   * and hands over. The other members serve, and let the migration wait while that member hangs.
+   * Only if the row changes between the trial and its step can the function hang all members, as a
+   * command can.
    *
    * <p>If it throws, its changes are undone, and the migration waits at this row. A warning names
    * the key. The row is tried again after pauses that grow to half a minute, so a command can

@@ -207,7 +207,7 @@ class MigrationCostTest {
   }
 
   @Test
-  void aRowAboveEveryBudgetGetsAStepOfItsOwnAndMostlyNoTrial() {
+  void aRowAboveEveryBudgetGetsAStepOfItsOwnAndOneTrial() {
     var cluster =
         start(
             (it, id) -> {
@@ -222,7 +222,7 @@ class MigrationCostTest {
     assertSameStates(cluster);
     assertThat(hasFinished(2)).isTrue();
     assertThat(machine(2).heavyRows.values()).containsOnly(0, 1);
-    assertThat(machine(1).heavyRows.values().stream().mapToInt(it -> it).sum()).isEqualTo(5);
+    assertThat(machine(1).heavyRows.values().stream().mapToInt(it -> it).sum()).isEqualTo(8);
   }
 
   @Test

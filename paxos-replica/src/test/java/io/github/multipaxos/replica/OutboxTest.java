@@ -228,7 +228,8 @@ class OutboxTest {
     Table<Long, Integer> all = Transactions.of(office).store().version().mails();
     AtomicLong seconds = new AtomicLong();
     Outboxes outboxes = new Outboxes();
-    Supplier<List<NodeWarning>> warnings = () -> outboxes.warnings(Optional.empty(), List.of("State.mails"));
+    Supplier<List<NodeWarning>> warnings =
+        () -> outboxes.warnings(Optional.empty(), List.of("State.mails"));
     CompletableFuture<Outbox.Version<Integer>> read = new CompletableFuture<>();
     CompletableFuture<List<NodeWarning>> first = new CompletableFuture<>();
     var outbox =

@@ -9,6 +9,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.types.ValueText;
+import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.NewerRowException;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.MigrationName;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,15 @@ public final class MigrationWatch {
   /** The next step is missing if it comes this much later than the leader's pause explains. */
   private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  private static final long HANGS_AFTER_SECONDS = 15;
+
+  private static final String HANGING =
+      " seconds; the log has a stack trace. If it is only slow, wait. If this node also warns"
+          + " COMMAND_HANGS, follow that warning. Otherwise leave this node running, which keeps the"
+          + " others from trying the row. Repair or remove the row with a command, or deploy a"
+          + " repair of the function to the others, and restart this node last"
+          + " (docs/operate/runbook.md#paxosmigrationstalled)";
+
   private static final String REPAIR =
       "; the log has a stack trace. The row is tried again, so repair or remove it with a command."
           + " A repair of the function needs a new command version (docs/use/migrations.md)";
@@ -81,6 +92,8 @@ public final class MigrationWatch {
   private final Migrations migrations;
   private final Supplier<@Nullable Capacity> capacity;
   private final LongSupplier clock;
+  private final Function<String, Schema.Part> tables;
+  private final RareWarning hangs = new RareWarning(Replica.class);
   private final RareWarning failures = new RareWarning(Replica.class);
   private final Deque<Sample> samples = new ArrayDeque<>();
   private @Nullable Seen last;
@@ -88,9 +101,15 @@ public final class MigrationWatch {
   private long lastNanos;
   private long advancedNanos;
   private boolean isRunning;
+  private Migrations.@Nullable Call call;
+  private long callSeenNanos;
 
   public MigrationWatch(
-      Migrations migrations, Supplier<@Nullable Capacity> capacity, LongSupplier clock) {
+      Migrations migrations,
+      Supplier<@Nullable Capacity> capacity,
+      LongSupplier clock,
+      Function<String, Schema.Part> tables) {
+    this.tables = tables;
     this.clock = clock;
     this.migrations = migrations;
     this.capacity = capacity;
@@ -166,6 +185,30 @@ public final class MigrationWatch {
             it ->
                 stalled(
                     name, it.problem() + (it.failure instanceof NewerRowException ? "" : REPAIR)));
+  }
+
+  /**
+   * Returns the warning about a function that does not return, and logs its stack. The node asks
+   * every few seconds, so the thread that applies need not read a clock for each row.
+   */
+  @SuppressWarnings("ReferenceEquality") // a row that is tried again gets an equal call
+  synchronized Optional<NodeWarning> hang() {
+    Migrations.Call present = migrations.call();
+    callSeenNanos = present == call ? callSeenNanos : nanos();
+    call = present;
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos() - callSeenNanos);
+    if (present == null || seconds < HANGS_AFTER_SECONDS) {
+      return Optional.empty();
+    }
+    String row = Seen.quoted(tables.apply(present.migration().table()).shown(present.key()));
+    NodeWarning warning =
+        stalled(
+            present.migration(),
+            "its function has not returned from the row " + row + " for " + seconds + HANGING);
+    Throwable trace = new Throwable("stack trace of " + present.thread().getName());
+    trace.setStackTrace(present.thread().getStackTrace());
+    hangs.log(warning.message(), trace);
+    return Optional.of(warning);
   }
 
   static NodeWarning stalled(MigrationName name, String why) {

@@ -33,6 +33,9 @@ public final class Migrations implements MigrationState {
   /** A row for which the function has thrown. */
   public record FailedRow(Object key, Throwable cause) {}
 
+  /** A call of the function that has not returned. */
+  record Call(MigrationName migration, Object key, Thread thread) {}
+
   /** What a step has done. */
   public record Outcome(int rows, @Nullable FailedRow failure) {}
 
@@ -43,6 +46,7 @@ public final class Migrations implements MigrationState {
   private final Feed.Driver events;
   private final Map<MigrationName, Migration<Object, Object>> declared = new LinkedHashMap<>();
   private @Nullable FailedRow failure;
+  private volatile @Nullable Call call;
   private int oldestVersion = 1;
   private long maxUndoBytes = Runtime.getRuntime().maxMemory() / UNDO_SHARE;
 
@@ -226,6 +230,11 @@ public final class Migrations implements MigrationState {
     }
   }
 
+  /** Returns the present call of a function, in a trial or a step. Called by any thread. */
+  @Nullable Call call() {
+    return call;
+  }
+
   /** Returns a counter of the bytes that the present call has changed or published. */
   long heldBytes() {
     return store.movedBytes() + events.publishedBytes();
@@ -249,16 +258,21 @@ public final class Migrations implements MigrationState {
                 step.migration(),
                 mayGoOn,
                 at.slot(),
-                (key, value) -> migrate(function, key, value, at));
+                (key, value) -> migrate(step.migration(), function, key, value, at));
     Outcome outcome = new Outcome(rows, failure);
     failure = null;
     return outcome;
   }
 
   private boolean migrate(
-      Migration<Object, Object> function, Object key, Supplier<Object> value, Moment at) {
+      MigrationName name,
+      Migration<Object, Object> function,
+      Object key,
+      Supplier<Object> value,
+      Moment at) {
     Store<?>.Savepoint rows = store.savepoint();
     Runnable dropEvents = events.savepoint();
+    call = new Call(name, key, Thread.currentThread());
     try {
       function.migrate(key, value.get(), at);
       return true;
@@ -270,6 +284,8 @@ public final class Migrations implements MigrationState {
       dropEvents.run();
       failure = new FailedRow(key, e);
       return false;
+    } finally {
+      call = null;
     }
   }
 }

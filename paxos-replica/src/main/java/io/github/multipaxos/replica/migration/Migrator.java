@@ -121,18 +121,17 @@ public final class Migrator implements SteppedTask {
     List<NodeId> lagging =
         node.details().laggingMembers().stream().filter(members.membership()::mayLead).toList();
     if (!lagging.isEmpty()) {
-      return rest(waitFor("the members " + lagging + " are not up to date"));
+      // One of them may hang in its trial, and this member would follow it.
+      return rest(waitFor("the members " + lagging + " are not up to date; see their warnings"));
     }
     MigrationStep most = new MigrationStep(due, version, size.maxRows());
     CompletableFuture<StepTrial.Result> trial = tryStep(most, size.budgetNanos());
-    return most.rows() == 1 ? take(most, trial) : Next.when(trial, () -> take(most, trial));
+    return Next.when(trial, () -> take(most, trial));
   }
 
   /** Finds how many rows of a step fit a budget. It changes nothing. Called by any thread. */
   public CompletableFuture<StepTrial.Result> tryStep(MigrationStep most, long budgetNanos) {
-    return most.rows() == 1
-        ? CompletableFuture.completedFuture(new StepTrial.Result(1, 0))
-        : node.read(Consistency.LOCAL, at -> trials.tryStep(most, budgetNanos, at));
+    return node.read(Consistency.LOCAL, at -> trials.tryStep(most, budgetNanos, at));
   }
 
   /** Proposes the rows that a finished trial has reached. */
@@ -182,7 +181,7 @@ public final class Migrator implements SteppedTask {
     }
     onProgress();
     long rounds = migrations.rounds(seen.step().migration(), StepSize.ROUND_ROWS);
-    return size.onStep(seen.rows(), trialNanos, seen.nanos(), rounds);
+    return size.onStep(trialNanos, seen.nanos(), rounds);
   }
 
   private void onProgress() {
@@ -222,6 +221,23 @@ public final class Migrator implements SteppedTask {
 
   /** Returns why a migration does not get on. Called by any thread of any member. */
   public Optional<NodeWarning> warning() {
+    Optional<NodeWarning> hang = watch.hang();
+    hang.ifPresent(any -> revealHang());
+    return hang.or(this::warningAboutSteps);
+  }
+
+  /**
+   * In an idle cluster, only a further slot makes a member that hangs lag, so that it hands over
+   * and its successor waits. A step of the version 0 does nothing.
+   */
+  private void revealHang() {
+    NodeStatus status = node.status();
+    if (status.role() == Role.LEADER && status.appliedSlot() == status.chosenSlot()) {
+      var unused = propose.apply(new MigrationStep(migrations.declared().get(0), 0, 1));
+    }
+  }
+
+  private Optional<NodeWarning> warningAboutSteps() {
     int version = node.commandVersion();
     NodeStatus status = node.status();
     Optional<MigrationName> due = migrations.due(version);

@@ -24,7 +24,7 @@ final class StepSize {
    */
   private boolean isSingle = true;
 
-  /** Returns the most rows of the next step. One row always fits, and needs no trial. */
+  /** Returns the most rows of the next step. */
   int maxRows() {
     return isSingle ? 1 : MAX_ROWS << doublings;
   }
@@ -39,9 +39,9 @@ final class StepSize {
    * @param rounds how many times the migration has passed the number of rows that its table first
    *     had. Above 0, commands are adding pending rows, and might outrun steps of the usual size
    */
-  long onStep(int migrated, long trialNanos, long stepNanos, long rounds) {
+  long onStep(long trialNanos, long stepNanos, long rounds) {
     doublings = (int) Math.min(rounds, MAX_DOUBLINGS);
-    isSingle = migrated == 1 && stepNanos > budgetNanos(); // A trial would only double its cost.
+    isSingle = false;
     // A trial warms the caches of the leader, so the other members take longer for the step.
     return (stepNanos + trialNanos + trialNanos / 2) >> doublings;
   }

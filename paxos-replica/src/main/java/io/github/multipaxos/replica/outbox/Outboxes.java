@@ -38,7 +38,9 @@ public final class Outboxes {
   public List<NodeWarning> warnings(Optional<NodeStatus> leader, List<String> due) {
     // The rest of the log may add rows, and its old removals are no progress.
     boolean isBehind =
-        leader.filter(it -> it.appliedSlot() < it.knownSlot() && !it.stalled().isZero()).isPresent();
+        leader
+            .filter(it -> it.appliedSlot() < it.knownSlot() && !it.stalled().isZero())
+            .isPresent();
     return Stream.concat(
             byName.values().stream()
                 .flatMap(it -> it.warning(isBehind || due.contains(it.name())).stream()),

@@ -61,7 +61,8 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     this.machine = machine;
     this.transactions = Transactions.of(machine);
     this.migrationWatch =
-        new MigrationWatch(transactions.migrations(), this::capacity, this::nanos);
+        new MigrationWatch(
+            transactions.migrations(), this::capacity, this::nanos, transactions::part);
     this.timerTurns = new TimerTurns(transactions, this::nanos, this::isFull);
     this.stepTrial = new StepTrial(transactions.migrations(), transactions.calls(), this::nanos);
     this.queries = queries;

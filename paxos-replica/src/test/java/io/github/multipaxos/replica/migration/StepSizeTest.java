@@ -14,27 +14,18 @@ class StepSizeTest {
   void beginsWithOneRowAndRestsForTheTrialToo() {
     assertThat(size.maxRows()).isEqualTo(1);
 
-    assertThat(size.onStep(40, 4 * MILLISECOND, 3 * MILLISECOND, 0)).isEqualTo(9 * MILLISECOND);
+    assertThat(size.onStep(4 * MILLISECOND, 3 * MILLISECOND, 0)).isEqualTo(9 * MILLISECOND);
     assertThat(size.maxRows()).isEqualTo(500);
     assertThat(size.budgetNanos()).isEqualTo(5 * MILLISECOND);
   }
 
   @Test
-  void needsNoTrialWhileSingleRowsExceedTheBudget() {
-    size.onStep(1, 0, 6 * MILLISECOND, 0);
-    assertThat(size.maxRows()).isEqualTo(1);
-
-    size.onStep(1, 0, 4 * MILLISECOND, 0);
-    assertThat(size.maxRows()).isEqualTo(500);
-  }
-
-  @Test
   void takesLongerStepsWithTheSameRestWhileCommandsAddPendingRows() {
-    assertThat(size.onStep(20, 16 * MILLISECOND, 16 * MILLISECOND, 2)).isEqualTo(10 * MILLISECOND);
+    assertThat(size.onStep(16 * MILLISECOND, 16 * MILLISECOND, 2)).isEqualTo(10 * MILLISECOND);
     assertThat(size.maxRows()).isEqualTo(2000);
     assertThat(size.budgetNanos()).isEqualTo(20 * MILLISECOND);
 
-    size.onStep(20, MILLISECOND, MILLISECOND, 100);
+    size.onStep(MILLISECOND, MILLISECOND, 100);
     assertThat(size.budgetNanos()).isEqualTo(160 * MILLISECOND);
   }
 }
