@@ -35,6 +35,11 @@ public final class BackupContent {
     return state.configuration();
   }
 
+  /** Returns the replicated clock at the time of the backup. */
+  public long timeMillis() {
+    return state.timeMillis();
+  }
+
   /**
    * Returns the highest node id in the backup, among past and present members and the proposers of
    * applied commands.

@@ -41,6 +41,15 @@ public record RestoredCluster(Path file, long slot, Consumer<String> progress)
   }
 
   /**
+   * Returns the latest time that a backup has seen. The clock of the member that took it may have
+   * been behind, and the replicated clock stands still in an idle cluster.
+   */
+  public static Instant written(Path file, Backup backup) throws IOException {
+    Instant replicated = Instant.ofEpochMilli(contentOf(file, BackupContent::timeMillis));
+    return replicated.isAfter(backup.taken()) ? replicated : backup.taken();
+  }
+
+  /**
    * Returns the id of the new cluster's first member. It is higher than every node id in the
    * backup.
    */

@@ -32,6 +32,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class Survivor implements LogVisitor {
   private SortedMap<Long, Vote> latestVotes = new TreeMap<>();
   private @Nullable PeersCopy peersFile;
   private boolean wasStoppedAsFounder;
+  private long writtenMillis;
   private @Nullable Identity identity;
   private @Nullable Epoch first;
   private @Nullable SnapshotFileInfo snapshot;
@@ -191,6 +193,22 @@ public final class Survivor implements LogVisitor {
     peers.putAll(recorded.knownPeers());
     peers.remove(NodeId.NOBODY); // the id of the cluster
     peersFile = recorded;
+  }
+
+  @Override
+  public void record(LogFrame frame, long offset, LogRecord record) {
+    Decree decree =
+        record instanceof LogRecord.Voted voted
+            ? voted.vote().decree()
+            : record instanceof LogRecord.Learnt learnt ? learnt.decree() : null;
+    if (decree instanceof Decree.CommandBatch batch) {
+      writtenMillis = batch.clockMillis();
+    }
+  }
+
+  /** Returns what a quorum of clocks showed at the log's last command; 1970 if it has none. */
+  public Instant written() {
+    return Instant.ofEpochMilli(writtenMillis);
   }
 
   @Override

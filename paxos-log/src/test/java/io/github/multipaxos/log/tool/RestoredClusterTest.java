@@ -2,6 +2,7 @@ package io.github.multipaxos.log.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.Moment;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RestoredClusterTest {
 
@@ -111,6 +114,46 @@ class RestoredClusterTest {
     }
     assertThat(firstTokenAfter(7, TAKEN.plusSeconds(1)))
         .isEqualTo(firstTokenAfter(7, TAKEN) + 2 * MICROS); // the slot, and the clock
+  }
+
+  /** The first restore was a day before the backup, and its cluster went on for almost another. */
+  @Test
+  void aSecondRestoreIsRefusedOrItsTokensRiseWhateverItsClockShows() {
+    Instant first = TAKEN.minus(Duration.ofDays(1));
+    long slot = RestoredCluster.slotAfter(backup(7, new byte[0]), first);
+    Instant end = TAKEN.plus(Duration.ofHours(23));
+    long lost = new Tokens().next(new Moment(slot + 100_000_000, end.toEpochMilli()));
+
+    for (int hours = -100; hours <= 100; hours++) {
+      Instant clock = TAKEN.plus(Duration.ofHours(hours));
+      Throwable refusal = catchThrowable(() -> ClockCheck.require(TAKEN, clock));
+      if (hours < 0) {
+        assertThat(refusal).hasMessageContainingAll(clock.toString(), TAKEN.toString());
+      } else {
+        assertThat(refusal).isNull();
+        assertThat(firstTokenAfter(slot + 10, clock)).isGreaterThan(lost);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-3600, 3600})
+  void wasWrittenAtTheLaterOfItsMembersClockAndTheReplicatedOne(int seconds) throws IOException {
+    byte[] content = content("apples");
+    Instant taken = TAKEN.plusSeconds(seconds);
+    Backup header = new Backup(new ClusterId("shop"), NodeId.of(3), 7, taken, content.length, 0);
+
+    assertThat(RestoredCluster.written(file(header, content), header))
+        .isEqualTo(seconds < 0 ? TAKEN : taken);
+  }
+
+  /** So a jump must not grow with the number of earlier ones. */
+  @Test
+  void tokensRiseIfAnOlderBackupFollowsOneOfARestoredCluster() {
+    long slot = RestoredCluster.slotAfter(backup(7, new byte[0]), TAKEN);
+    long lost = firstTokenAfter(slot + 10, TAKEN.plusSeconds(60));
+
+    assertThat(firstTokenAfter(7, TAKEN.plusSeconds(61))).isGreaterThan(lost);
   }
 
   /** A recovery skips no slots, so only the clock keeps it from repeating the lost tokens. */

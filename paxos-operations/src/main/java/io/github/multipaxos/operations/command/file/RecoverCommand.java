@@ -60,7 +60,8 @@ import picocli.CommandLine.Option;
           + " room for a second copy of the data. Move the files of your own store on disk away"
           + " before you start the recovered member. Before it serves, that member replays its log"
           + " and takes a snapshot. Its slots then continue at a number that is derived from its"
-          + " clock, so that no fencing token falls and no session id repeats. Check that clock.",
+          + " clock, so that no fencing token falls and no session id repeats. So start"
+          + " it on the machine that runs this command, which refuses a clock that is behind the data.",
       "",
       "A forgotten survivor or option:",
       "As long as no server has started on the result of --in-place, run the corrected"

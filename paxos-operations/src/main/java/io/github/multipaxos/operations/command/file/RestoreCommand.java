@@ -84,6 +84,7 @@ final class RestoreCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private final JsonOption json;
   @Mixin private final HostOptions hosts = new HostOptions();
+  @Mixin private final ClockOption clock = new ClockOption();
 
   @Parameters(
       paramLabel = "FILE",
@@ -132,6 +133,7 @@ final class RestoreCommand implements Callable<Integer> {
       data.put(each.getKey(), found);
       if (target != null) {
         hosts.checkMain(spec, backup.cluster());
+        clock.check(RestoredCluster.written(path, backup));
         parts.add(part(each.getKey(), path, backup, found));
       }
     }

@@ -38,6 +38,7 @@ abstract class SurvivorsCommand implements Callable<Integer> {
   private CommandSpec spec;
 
   @Mixin private final JsonOption json;
+  @Mixin private final ClockOption clock = new ClockOption();
 
   @Parameters(
       arity = "1..*",
@@ -167,6 +168,9 @@ abstract class SurvivorsCommand implements Callable<Integer> {
       json.printText(out, hosts.isAll() ? TextFormat.field("group", each.getKey()) : "");
       json.printText(out, report.text());
       judged = judged == null || judged.isQuorum() ? history : judged;
+      if (destination != null) {
+        clock.check(history.base().written());
+      }
       if (hosts.isAll()) {
         history.requireAnythingKept();
       }
