@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A token is at least the {@linkplain Moment#timeMillis() replicated clock} in microseconds.
  * After a restore or a recovery, tokens continue at least 17 years above that clock, and still rise
  * with it. So they stay above those that the old cluster drew later, even if a clock was or is
- * wrong.
- *
- * <p>A further restore or recovery has only the clocks to go by, and needs fewer than a million
+ * wrong. A further restore or recovery has only the clocks to go by, and needs fewer than a million
  * tokens a second. The {@code paxos} command refuses a clock that is behind the data. It cannot see
  * a smaller error. That repeats tokens only if the clocks have gone back by over half the time
  * since the previous restore or recovery, and if the data is from before the middle of that time.

@@ -49,6 +49,19 @@ public record RestoredCluster(Path file, long slot, Consumer<String> progress)
     return replicated.isAfter(backup.taken()) ? replicated : backup.taken();
   }
 
+  /** Refuses a clock that is behind the data of a restore or a recovery (rule L20). */
+  public static void requireClock(Instant written, Instant now) throws IOException {
+    if (now.plusSeconds(5).isBefore(written)) { // Members tolerate as much (rule T3).
+      throw new IOException(
+          "the clock of this machine shows %s, but the data was written at %s."
+                  .formatted(now, written)
+              + " With a clock that is behind, the new cluster can repeat ids, fencing tokens and"
+              + " the keys of outboxes, whose receivers then drop new rows. Correct the clock, and"
+              + " repeat the command. If it is right, and that of the old cluster was ahead, add"
+              + " --trust-clock");
+    }
+  }
+
   /**
    * Returns the id of the new cluster's first member. It is higher than every node id in the
    * backup.

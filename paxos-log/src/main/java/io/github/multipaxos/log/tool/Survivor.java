@@ -197,10 +197,8 @@ public final class Survivor implements LogVisitor {
 
   @Override
   public void record(LogFrame frame, long offset, LogRecord record) {
-    Decree decree =
-        record instanceof LogRecord.Voted voted
-            ? voted.vote().decree()
-            : record instanceof LogRecord.Learnt learnt ? learnt.decree() : null;
+    Decree learnt = record instanceof LogRecord.Learnt it ? it.decree() : null;
+    Decree decree = record instanceof LogRecord.Voted it ? it.vote().decree() : learnt;
     if (decree instanceof Decree.CommandBatch batch) {
       writtenMillis = batch.clockMillis();
     }

@@ -126,7 +126,7 @@ class RestoredClusterTest {
 
     for (int hours = -100; hours <= 100; hours++) {
       Instant clock = TAKEN.plus(Duration.ofHours(hours));
-      Throwable refusal = catchThrowable(() -> ClockCheck.require(TAKEN, clock));
+      Throwable refusal = catchThrowable(() -> RestoredCluster.requireClock(TAKEN, clock));
       if (hours < 0) {
         assertThat(refusal).hasMessageContainingAll(clock.toString(), TAKEN.toString());
       } else {

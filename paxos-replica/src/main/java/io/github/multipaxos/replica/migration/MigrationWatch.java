@@ -77,13 +77,11 @@ public final class MigrationWatch {
   private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long HANGS_AFTER_SECONDS = 15;
-
   private static final String HANGING =
       " seconds; the log has a stack trace. If it is only slow, wait. If this node also warns"
           + " COMMAND_HANGS, follow that warning. Otherwise leave this node running, which keeps the"
           + " others from trying the row. Repair or remove the row with a command, or deploy a"
-          + " repair of the function to the others, and restart this node last"
-          + " (docs/operate/runbook.md#paxosmigrationstalled)";
+          + " repair of the function to the others, and restart this node last";
 
   private static final String REPAIR =
       "; the log has a stack trace. The row is tried again, so repair or remove it with a command."

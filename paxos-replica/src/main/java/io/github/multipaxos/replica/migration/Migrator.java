@@ -222,24 +222,16 @@ public final class Migrator implements SteppedTask {
   /** Returns why a migration does not get on. Called by any thread of any member. */
   public Optional<NodeWarning> warning() {
     Optional<NodeWarning> hang = watch.hang();
-    hang.ifPresent(any -> revealHang());
-    return hang.or(this::warningAboutSteps);
-  }
-
-  /**
-   * In an idle cluster, only a further slot makes a member that hangs lag, so that it hands over
-   * and its successor waits. A step of the version 0 does nothing.
-   */
-  private void revealHang() {
     NodeStatus status = node.status();
-    if (status.role() == Role.LEADER && status.appliedSlot() == status.chosenSlot()) {
-      var unused = propose.apply(new MigrationStep(migrations.declared().get(0), 0, 1));
+    if (hang.isPresent()) {
+      // In an idle cluster, only a further slot makes this member lag, so that it hands over.
+      if (status.role() == Role.LEADER && status.appliedSlot() == status.chosenSlot()) {
+        int neverActive = 0; // So the step does nothing.
+        var unused = propose.apply(new MigrationStep(migrations.declared().get(0), neverActive, 1));
+      }
+      return hang;
     }
-  }
-
-  private Optional<NodeWarning> warningAboutSteps() {
     int version = node.commandVersion();
-    NodeStatus status = node.status();
     Optional<MigrationName> due = migrations.due(version);
     boolean isLate = stall.hasLasted(due.isPresent() && status.role() == Role.LEADER);
     String known = obstacle;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.operations.command.file;
 
-import io.github.multipaxos.log.tool.ClockCheck;
+import io.github.multipaxos.log.tool.RestoredCluster;
 import java.io.IOException;
 import java.time.Instant;
 import picocli.CommandLine.Option;
@@ -18,7 +18,7 @@ final class ClockOption {
   /** Refuses data that was written after the present time, unless the option is given. */
   void check(Instant written) throws IOException {
     if (!isTrusted) {
-      ClockCheck.require(written, Instant.now());
+      RestoredCluster.requireClock(written, Instant.now());
     }
   }
 }
