@@ -43,6 +43,11 @@ public final class HeapTree implements Tree {
     }
 
     @Override
+    public void replaceKey(Object equal) {
+      key = equal;
+    }
+
+    @Override
     public byte @Nullable [] found() {
       return found;
     }

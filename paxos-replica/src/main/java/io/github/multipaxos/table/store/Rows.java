@@ -349,6 +349,13 @@ final class Rows implements StoredRows, Place {
       ofKey = RowHash.add(seed, encoded);
       if (isUpdate) {
         at.keepKeyHash(ofKey);
+      } else if (old == null
+          && !tree().isOnDisk()
+          && (keys().isNatural() || !access.isInEarlierCall())) {
+        // A restore gives each row its own key, so a shared one would hide what that needs (rule
+        // BD5). Below level 15, a record may have a field that its bytes lack.
+        key = keys().checked(format.decodeKey(encoded));
+        at.replaceKey(key);
       }
     }
     long overhead = isUpdate ? 0 : ROW_BYTES + keys().heapBytes(key);

@@ -17,6 +17,9 @@ public interface Tree {
     /** Returns the object that the tree keeps as the key, so that other trees can share it. */
     Object key();
 
+    /** Lets a tree in the heap keep an equal object as the key of the row that it is to add. */
+    default void replaceKey(Object equal) {}
+
     /** Returns the value that the key had when it was found; null if it had no row. */
     byte @Nullable [] found();
 

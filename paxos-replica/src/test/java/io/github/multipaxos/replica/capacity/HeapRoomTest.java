@@ -99,20 +99,52 @@ class HeapRoomTest {
 
     long fill() {
       while (!isFullAt(size + 1)) {
-        assertThat(heap.live()).isLessThan(1000);
+        assertThat(Math.max(size, heap.live())).isLessThan(1000);
       }
       return size;
     }
   }
 
   @ParameterizedTest
-  @ValueSource(doubles = {0.7, 1, 1.5, 2})
-  void isFullByWhatIsAliveWhateverTheEstimateSays(double bytesPerEstimatedByte) {
+  @ValueSource(doubles = {1, 1.5, 2})
+  void isFullByWhatIsAliveIfThatExceedsTheEstimate(double bytesPerEstimatedByte) {
     heap.bytesPerEstimatedByte = bytesPerEstimatedByte;
 
     main.fill();
 
     assertThat(heap.live()).isBetween(845L, 860L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.5, 0.9})
+  void rowsThatShareLeaveRoomForTheirRestoreBesideTheApplication(double bytesPerEstimatedByte) {
+    heap.bytesPerEstimatedByte = bytesPerEstimatedByte;
+    heap.application = 300;
+
+    assertThat(main.fill()).isBetween(550L, 551L);
+  }
+
+  @Test
+  void remembersTheApplicationWhenRowsThatShareReplaceRestoredOnes() {
+    heap.application = 300;
+    main.isFullAt(500);
+    main.isFullAt(100);
+    heap.oldGarbage = 0;
+    heap.bytesPerEstimatedByte = 0.5;
+    heap.application = 350;
+
+    assertThat(main.fill()).isEqualTo(550);
+  }
+
+  @Test
+  void theGarbageOfARestoreCostsNoRoomOnceItIsCollected() {
+    heap.oldGarbage = 300;
+    assertThat(main.isFullAt(600)).isTrue();
+    heap.oldGarbage = 0;
+    heap.collect();
+
+    assertThat(main.limit()).isZero();
+    assertThat(main.fill()).isGreaterThanOrEqualTo(839);
   }
 
   @Test
