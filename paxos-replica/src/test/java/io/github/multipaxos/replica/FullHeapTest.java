@@ -141,22 +141,21 @@ class FullHeapTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Serial, 128, DisableExplicitGC, false",
-    "Parallel, 128, DisableExplicitGC, false",
-    "G1, 128, DisableExplicitGC, false",
-    "G1, 128, ExplicitGCInvokesConcurrent, false",
-    "Z, 256, DisableExplicitGC, false",
-    "Shenandoah, 128, ExplicitGCInvokesConcurrent, true"
+    "Serial, 128, DisableExplicitGC",
+    "Parallel, 128, DisableExplicitGC",
+    "G1, 128, DisableExplicitGC",
+    "G1, 128, ExplicitGCInvokesConcurrent",
+    "Z, 128, DisableExplicitGC",
+    "Z, 256, DisableExplicitGC",
+    "Shenandoah, 128, ExplicitGCInvokesConcurrent"
   })
   void refusesBesideDataOfTheApplicationAndAsksForNoCollection(
-      String collector, int heapMib, String option, boolean warns, @TempDir Path directory)
-      throws IOException {
+      String collector, int heapMib, String option, @TempDir Path directory) throws IOException {
     Jvm jvm = jvm(collector, heapMib).add("-XX:+" + option, "-Xlog:gc");
 
     String output = runNeighbor(jvm, directory, 25, 0, Integer.MAX_VALUE);
 
-    assertThat(output).contains(ErrorCodes.STATE_FULL).doesNotContain("System.gc()");
-    assertThat(output.contains(WARNING)).as(output).isEqualTo(warns);
+    assertThat(output).contains(ErrorCodes.STATE_FULL).doesNotContain("System.gc()", WARNING);
   }
 
   @Test
@@ -164,11 +163,6 @@ class FullHeapTest {
     String output = runNeighbor(jvm("Serial", 128), directory, 0, 80, 45);
 
     assertThat(rows(output)).isEqualTo(45);
-  }
-
-  @Test
-  void warnsOfASmallHeapWithZgc(@TempDir Path directory) throws IOException {
-    assertThat(runNeighbor(jvm("Z", 128), directory, 0, 0, 0)).contains(WARNING, "ZGC");
   }
 
   private static Jvm jvm(String collector, int heapMib) {
@@ -185,7 +179,7 @@ class FullHeapTest {
         directory.resolve("output"));
   }
 
-  /** G1 gives a row of 600,000 bytes a region of 1 MiB. */
+  /** G1 gives a row of 600,000 bytes a region of 1 MiB, and ZGC one of 270,000 bytes 2 MiB. */
   @ParameterizedTest
   @CsvSource({
     "Serial, 2, 200000",
@@ -193,7 +187,10 @@ class FullHeapTest {
     "Parallel, 2, 200000",
     "Parallel, 600000, 45",
     "G1, 2, 200000",
-    "G1, 600000, 30"
+    "G1, 600000, 30",
+    "Z, 270000, 6",
+    "Shenandoah, 135000, 100",
+    "Shenandoah, 270000, 50"
   })
   void aFullMemberRestartsWithTheSameHeapAndTakesDeletions(
       String collector, int length, int leastRows, @TempDir Path directory) throws IOException {

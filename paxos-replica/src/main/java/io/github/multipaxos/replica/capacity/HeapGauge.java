@@ -30,6 +30,11 @@ public final class HeapGauge {
     /** Returns a number that changes with each collection that {@link #survivingBytes} reflects. */
     long collections();
 
+    /** Returns the room that stays unused behind an array of so many bytes. */
+    default long paddingOf(long length) {
+      return 0;
+    }
+
     /** Returns why tables could exhaust this heap before the gauge notices, if they could. */
     default Optional<String> blindSpot() {
       return Optional.empty();

@@ -15,8 +15,12 @@ final class JvmHeap implements HeapGauge.Heap {
   private static final boolean HAS_BEANS =
       ModuleLayer.boot().findModule("java.management").isPresent();
 
-  /** In a smaller heap, ZGC gives 2 MiB to an array of 256 or 512 KiB. */
-  private static final long LEAST_ZGC_BYTES = 256 << 20;
+  private static final int ARRAY_HEADER_BYTES = 16;
+
+  /** No collector loses much room to a smaller array. */
+  private static final long LEAST_PADDED_BYTES = 32 << 10;
+
+  private static final long ZGC_PAGE_BYTES = 2 << 20;
 
   /** The parallel collector changes what {@link Runtime#maxMemory} returns as it goes. */
   private final long maxBytes = Runtime.getRuntime().maxMemory();
@@ -40,6 +44,9 @@ final class JvmHeap implements HeapGauge.Heap {
             .filter(it -> !it.getName().contains("Pauses") && !it.getName().contains("Concurrent"))
             .toList();
 
+    static final boolean IS_ZGC = hasPool("Z");
+    static final boolean IS_SHENANDOAH = hasPool("Shenandoah");
+
     private Beans() {}
 
     static boolean hasPool(String prefix) {
@@ -47,7 +54,7 @@ final class JvmHeap implements HeapGauge.Heap {
     }
 
     static long workableBytes(long maxBytes) {
-      if (hasPool("Shenandoah")) {
+      if (IS_SHENANDOAH) {
         return maxBytes / 100 * 65; // It reports the unused end of a large row's region as free.
       }
       // Once its old generation is full, the parallel collector does little but collect.
@@ -99,15 +106,35 @@ final class JvmHeap implements HeapGauge.Heap {
     return HAS_BEANS ? Beans.collections() : 0;
   }
 
+  /**
+   * ZGC gives an array whole pages of 2 MiB if it exceeds an eighth of a medium page, which can be
+   * eight times its size. Shenandoah loses the end of a region, and does not report that. G1 loses
+   * at most half of the room, and reports it.
+   */
+  @Override
+  public long paddingOf(long length) {
+    if (length < LEAST_PADDED_BYTES || !HAS_BEANS) {
+      return 0;
+    }
+    long bytes = ARRAY_HEADER_BYTES + length;
+    if (Beans.IS_ZGC && bytes > partOfHeap(32, ZGC_PAGE_BYTES) / 8) {
+      return Math.floorMod(-bytes, ZGC_PAGE_BYTES);
+    } else if (Beans.IS_SHENANDOAH) {
+      long region = partOfHeap(2048, 256 << 10);
+      return bytes > region ? Math.floorMod(-bytes, region) : region / (region / bytes) - bytes;
+    }
+    return 0;
+  }
+
+  /** Both collectors choose a power of two, of at most 32 MiB. */
+  private long partOfHeap(int divisor, long leastBytes) {
+    return Long.highestOneBit(Math.min(32 << 20, Math.max(leastBytes, maxBytes / divisor)));
+  }
+
   @Override
   public Optional<String> blindSpot() {
     if (!HAS_BEANS) {
       return Optional.of("the runtime lacks the module java.management, which measures the heap");
-    } else if (Beans.hasPool("Shenandoah")) {
-      return Optional.of("Shenandoah does not report all the room that large rows take");
-    } else if (maxBytes < LEAST_ZGC_BYTES && Beans.hasPool("Z")) {
-      return Optional.of(
-          "ZGC gives a large row up to eight times its size in a heap below 256 MiB");
     }
     return Optional.empty();
   }

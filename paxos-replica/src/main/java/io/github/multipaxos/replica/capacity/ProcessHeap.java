@@ -49,6 +49,10 @@ public final class ProcessHeap {
     return new HeapRoom(gauge, this::bytesOfAll);
   }
 
+  long paddingOf(long length) {
+    return heap.paddingOf(length);
+  }
+
   Optional<String> takeBlindSpot() {
     return hasToldBlindSpot.getAndSet(true) ? Optional.empty() : heap.blindSpot();
   }

@@ -15,6 +15,7 @@ public final class TableGauge implements Capacity.Gauge {
     this.store = store;
     this.room = warnings.room();
     this.heap = warnings.heap();
+    store.followPadding(heap::paddingOf);
   }
 
   @Override
@@ -25,7 +26,7 @@ public final class TableGauge implements Capacity.Gauge {
   @Override
   public long reachedDefaultLimit(boolean isInForce) {
     store.checkIntact(); // The session catches all while it encodes a result.
-    return store.backing().isOnDisk() ? 0 : room.reachedLimit(bytes(), isInForce);
+    return store.backing().isOnDisk() ? 0 : room.reachedLimit(bytes() + store.padding(), isInForce);
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ final class Access implements TreeStore.Failures {
   private volatile BooleanSupplier isLossless = () -> true;
   private volatile @Nullable Finding strayRead;
   private volatile @Nullable StoreFailure failure;
+
+  /** Gives the room that the heap leaves unused behind an array of a length (rule BD5). */
+  volatile LongUnaryOperator padding = length -> 0;
 
   /** The thread that runs the function of an index. Only that thread must see it. */
   @Nullable Thread indexing;

@@ -18,6 +18,7 @@ final class CountedTree {
   private final class Before extends Journal.Step {
     private final int oldSize = size;
     private final long oldBytes = heapBytes;
+    private final long oldPadding = padding;
     private final long oldSum = sum;
     private final long oldKeySum = keySum;
     private final @Nullable ComponentSums oldComponents = components;
@@ -39,6 +40,7 @@ final class CountedTree {
       }
       size = oldSize;
       heapBytes = oldBytes;
+      padding = oldPadding;
       sum = oldSum;
       keySum = oldKeySum;
       components = oldComponents;
@@ -51,6 +53,7 @@ final class CountedTree {
   private Tree tree;
   private int size;
   private long heapBytes;
+  private long padding;
   private long sum;
   private long keySum;
   private @Nullable ComponentSums components;
@@ -124,6 +127,15 @@ final class CountedTree {
     return movedBytes;
   }
 
+  /** Likewise accounts for the room that this process leaves unused behind large rows. */
+  void addPadding(long bytes) {
+    padding += bytes;
+  }
+
+  long padding() {
+    return padding;
+  }
+
   /** Likewise accounts for the size in a snapshot. */
   void addEncoded(long bytes) {
     encodedBytes += bytes;
@@ -163,6 +175,7 @@ final class CountedTree {
     tree = tree.empty();
     size = 0;
     heapBytes = 0;
+    padding = 0;
     sum = 0;
     keySum = 0;
     components = components == null ? null : components.cleared();
@@ -184,6 +197,7 @@ final class CountedTree {
   CountedTree showing(Tree view) {
     CountedTree fork = new CountedTree(keys, view);
     fork.size = size;
+    fork.padding = padding;
     fork.keySum = keySum;
     fork.components = components;
     fork.encodedBytes = encodedBytes;

@@ -120,6 +120,7 @@ final class Rows implements StoredRows, Place {
     private final List<IndexRows.Indexing> entries =
         indexes.stream().map(it -> it.new Indexing()).toList();
     private long encodedBytes;
+    private long padding;
     private long keySum;
     private @Nullable ComponentSums sums =
         Optional.ofNullable(components()).map(ComponentSums::cleared).orElse(null);
@@ -129,6 +130,7 @@ final class Rows implements StoredRows, Place {
       Object key = keys().checked(given);
       byte[] keyBytes = format.encodeNewKey(key);
       encodedBytes += keyBytes.length + value.length;
+      padding += paddingOf(keyBytes.length, value);
       long ofKey = RowHash.add(seed, keyBytes);
       keySum += ofKey;
       sums = sums == null ? null : sums.after(ofKey, null, format.hashed(value));
@@ -146,6 +148,7 @@ final class Rows implements StoredRows, Place {
     public Rows build(Function<Object, RuntimeException> twice) {
       CountedTree loaded = rows.finish(twice);
       loaded.addEncoded(encodedBytes);
+      loaded.addPadding(padding);
       loaded.addKey(keySum);
       loaded.setComponents(sums);
       return new Rows(
@@ -313,6 +316,16 @@ final class Rows implements StoredRows, Place {
     return byKey.heapBytes() + (timers == null ? 0 : timers.entries().heapBytes());
   }
 
+  long padding() {
+    return byKey.padding();
+  }
+
+  private long paddingOf(long keyBytes, byte @Nullable [] value) {
+    return value == null
+        ? 0
+        : access.padding.applyAsLong(keyBytes) + access.padding.applyAsLong(value.length);
+  }
+
   /** Returns the sum of {@link CountedTree#movedBytes} over all {@link #trees}. */
   long movedBytes() {
     long sum = byKey.movedBytes() + (timers == null ? 0 : timers.entries().movedBytes());
@@ -362,6 +375,7 @@ final class Rows implements StoredRows, Place {
     byKey.set(at, value, journal);
     byKey.addEncoded(
         (value == null ? 0 : keyBytes + value.length) - (old == null ? 0 : keyBytes + old.length));
+    byKey.addPadding(paddingOf(keyBytes, value) - paddingOf(keyBytes, old));
     byKey.addKey((value == null ? 0 : ofKey) - (old == null ? 0 : ofKey));
     ComponentSums sums = byKey.components();
     if (sums != null) {

@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -679,6 +680,20 @@ public final class Store<S> {
     return sum;
   }
 
+  /** Sets what gives the unused room behind an array of a length, before there is any row. */
+  public void followPadding(LongUnaryOperator padding) {
+    access.padding = padding;
+  }
+
+  /** Returns the room that this process loses to large rows, beyond their {@link #heapBytes}. */
+  public long padding() {
+    long sum = 0;
+    for (Slot slot : sized) {
+      sum += slot.live().padding();
+    }
+    return sum;
+  }
+
   /** Returns the {@link #sizes} under the stored names of the components. */
   public StateStatistics statistics() {
     List<TableSize> tables = new ArrayList<>();
@@ -699,12 +714,13 @@ public final class Store<S> {
     return backing.statistics(lastRestore).withTables(tables).withIndexes(indexes);
   }
 
-  /** Returns the sizes of a recent moment. Called by any thread. */
+  /** Returns the sizes of a recent moment, with their padding. Called by any thread. */
   public List<Size> sizes() {
     List<Size> sizes = new ArrayList<>();
     for (Slot slot : slots) {
       Rows rows = slot.live();
-      sizes.add(new Size(slot.part().place(), rows.size(), rows.parkedCount(), rows.heapBytes()));
+      long bytes = rows.heapBytes() + rows.padding();
+      sizes.add(new Size(slot.part().place(), rows.size(), rows.parkedCount(), bytes));
       rows.indexes()
           .forEach(
               it ->
