@@ -908,7 +908,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       if (isDevelopment) {
         warnings.add(Development.WARNING);
       }
-      tables.warning(Runtime.getRuntime().maxMemory()).ifPresent(warnings::add);
       warnings.forEach(EventLogger::warn);
       PaxosNode<C, R> started =
           new PaxosNode<>(

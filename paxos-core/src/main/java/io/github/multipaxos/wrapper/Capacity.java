@@ -15,9 +15,10 @@ public interface Capacity {
     /**
      * Returns the limit that the heap sets for the tables if they have reached it, or else 0.
      *
-     * @param isInForce false if the call only tells the other groups of the process the size
+     * @param ownLimit the setting {@code tables.max-bytes}, or {@link Long#MAX_VALUE} without it.
+     *     With 0, or a limit that protects the heap, the call only tells the other groups the size
      */
-    long reachedDefaultLimit(boolean isInForce);
+    long reachedHeapLimit(long ownLimit);
 
     /**
      * Returns why tables could exhaust the heap before they reach that limit, if they could. Only

@@ -140,9 +140,9 @@ import org.jspecify.annotations.Nullable;
  * tables are not protected from other data that fills the heap. The member never asks for a
  * collection, so garbage can make large tables full until the collector has removed it. The setting
  * {@code tables.max-bytes} replaces this with a fixed limit on the estimated size for one state
- * machine. A member asks for that setting at its start if it cannot rely on the collector's reports
- * because the runtime lacks the module {@code java.management}. Tables on disk are full when the
- * disk is short of room.
+ * machine, unless that lets the tables of the process exceed 70 % of the heap. A member asks for
+ * that setting at its start if the runtime lacks the module {@code java.management}. Tables on disk
+ * are full when the disk is short of room.
  *
  * <p>While the tables of a voter are full, a member tries each command before it proposes it: it
  * runs {@code apply}, and undoes the call. If the tables had grown, by even one byte, the command

@@ -2,6 +2,7 @@ package io.github.multipaxos.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
@@ -10,12 +11,16 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.replica.capacity.PagedHeap;
+import io.github.multipaxos.replica.capacity.ProcessHeap;
+import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.table.store.StoredBytes;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
 import io.github.multipaxos.text.Settings;
@@ -259,11 +264,21 @@ class FullStateTest {
   }
 
   @Test
-  void aLimitAboveTheHeapIsWarnedOf() {
-    try (var cluster = new ScriptedCluster(1, SCRIPT)) {
-      cluster.start(1, Map.of("tables.max-bytes", "100TiB"));
+  void aLimitAboveTheHeapLeavesThatOfTheHeapInForce() {
+    Scripted.Script script = (it, key, at) -> it.state().rows().put(key, "x".repeat(2000));
+    try (var cluster = new ScriptedCluster(1, script)) {
+      ProcessHeap heap = new ProcessHeap(new PagedHeap(), () -> 0);
+      cluster.start(
+          1,
+          Map.of("tables.max-bytes", "100TiB"),
+          it -> Transactions.of(it).warnings().useHeap(heap));
+      cluster.rest(3);
+      assumeFalse(StoredBytes.isOnDisk(cluster.state(1).rows()));
+      for (int i = 0; i < 85; i++) {
+        cluster.propose("row " + i).join();
+      }
 
-      assertThat(cluster.node(1).warnings()).anyMatch(it -> it.contains("would be full first"));
+      assertThatThrownBy(cluster.propose("more")::join).hasMessageContaining("heap is nearly full");
     }
   }
 

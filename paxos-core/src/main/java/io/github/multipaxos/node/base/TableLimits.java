@@ -6,7 +6,6 @@ import io.github.multipaxos.wrapper.QueryPool;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * The settings that bound a state machine of tables.
@@ -68,17 +67,5 @@ public record TableLimits(
           "expected a size with a unit, from 16MiB to 1024GiB, such as 256MiB");
     }
     return bytes;
-  }
-
-  /** Returns a warning if the limit would not protect a heap of this size. */
-  public Optional<String> warning(long heapBytes) {
-    return isOnDisk || maxBytes <= heapBytes / 10 * 7
-        ? Optional.empty()
-        : Optional.of(
-            "tables.max-bytes is "
-                + (maxBytes >> 20)
-                + " MiB, so the heap of "
-                + (heapBytes >> 20)
-                + " MiB would be full first; set it to about a third of the heap, or raise -Xmx");
   }
 }

@@ -112,13 +112,12 @@ public final class Fullness implements Capacity {
     if (tables == null) {
       return 0;
     }
-    long byHeap = tables.reachedDefaultLimit(maxBytes == TableLimits.BY_HEAP);
+    long byHeap =
+        tables.reachedHeapLimit(maxBytes == TableLimits.BY_HEAP ? Long.MAX_VALUE : maxBytes);
     if (missingBytes > 0) {
       return Math.max(1, tables.bytes() >> 20 << 20); // Each new limit costs a note in the log.
-    } else if (maxBytes == TableLimits.BY_HEAP) {
-      return byHeap;
     }
-    return tables.bytes() >= maxBytes ? maxBytes : 0;
+    return maxBytes > 0 && tables.bytes() >= maxBytes ? maxBytes : byHeap;
   }
 
   private boolean isAnotherFull() {
@@ -127,7 +126,7 @@ public final class Fullness implements Capacity {
 
   @Override
   public void onTrial() {
-    if (isFull && maxBytes == TableLimits.BY_HEAP) {
+    if (isFull && limit != maxBytes) {
       measure(); // Another group or the application may have made room.
     }
     growth.onTrial();
@@ -194,10 +193,10 @@ public final class Fullness implements Capacity {
       return "; its disk lacks "
           + ((missing >> 20) + 1)
           + " MiB of the room that it keeps for snapshots, so remove rows or enlarge the disk";
-    } else if (isOwn && maxBytes == TableLimits.BY_HEAP) {
+    } else if (isOwn && limit != maxBytes) {
       return "; its heap is nearly full after a collection, and tables take a large part of it, so"
           + " remove rows, or raise -Xmx on one member after the other. The setting"
-          + " tables.max-bytes replaces this limit";
+          + " tables.max-bytes replaces this limit if it leaves 30 % of the heap";
     }
     return "; remove rows, or raise "
         + (settings.diskTables().isPresent()

@@ -72,6 +72,10 @@ public final class HeapGauge {
     this.heap = heap;
   }
 
+  long maxBytes() {
+    return heap.maxBytes();
+  }
+
   /** Returns whether the last call of {@link #reachedLimit} has found no room. */
   boolean isFull() {
     return isFull;

@@ -3,9 +3,8 @@ package io.github.multipaxos.replica.capacity;
 import java.util.function.LongSupplier;
 
 /**
- * The limit of one state machine's tables without the setting {@code tables.max-bytes} (rule BD5).
- * All groups of a process share its heap, so they become full together. Used by the thread that
- * applies.
+ * The limit that the heap sets for one state machine's tables (rule BD5). All groups of a process
+ * share its heap, so they become full together. Used by the thread that applies.
  */
 final class HeapRoom {
 
@@ -14,6 +13,9 @@ final class HeapRoom {
 
   /** Small tables take smaller steps, or a thousand groups could fill a heap unnoticed. */
   private static final long MIN_STEP_BYTES = 1 << 10;
+
+  /** A setting that lets the tables take more of the heap does not protect it. */
+  private static final double SAFE_PART = 0.7;
 
   private static final long MIB = 1 << 20;
 
@@ -39,19 +41,24 @@ final class HeapRoom {
   /**
    * Returns the limit that tables of this size have reached, or 0 if they have room.
    *
-   * @param isInForce false if the tables have a limit of their own, so that they only count for the
-   *     other groups
+   * @param ownLimit limits the estimate, unless it is 0. Tables that it keeps from filling the heap
+   *     only count for the other groups
    */
-  long reachedLimit(long bytes, boolean isInForce) {
+  long reachedLimit(long estimate, long padding, long ownLimit) {
+    long bytes = estimate + padding;
     long step = Math.min(STEP_BYTES, MIN_STEP_BYTES + bytes / 16);
     if (!gauge.isFull() && Math.abs(bytes - seenBytes) < step) {
       return 0;
     }
     seenBytes = bytes;
-    if (!isInForce) {
+    if (ownLimit == 0) {
       return 0;
     }
     long all = Math.max(bytes, bytesOfProcess.getAsLong());
+    double atOwnLimit = all - bytes + ownLimit * (1 + padding / (estimate + 1.0));
+    if (atOwnLimit <= SAFE_PART * gauge.maxBytes()) {
+      return 0;
+    }
     long limitOfAll = gauge.reachedLimit(all);
     if (limitOfAll == 0) {
       return 0;

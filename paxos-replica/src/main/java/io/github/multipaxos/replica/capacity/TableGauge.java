@@ -24,9 +24,9 @@ public final class TableGauge implements Capacity.Gauge {
   }
 
   @Override
-  public long reachedDefaultLimit(boolean isInForce) {
+  public long reachedHeapLimit(long ownLimit) {
     store.checkIntact(); // The session catches all while it encodes a result.
-    return store.backing().isOnDisk() ? 0 : room.reachedLimit(bytes() + store.padding(), isInForce);
+    return store.backing().isOnDisk() ? 0 : room.reachedLimit(bytes(), store.padding(), ownLimit);
   }
 
   @Override

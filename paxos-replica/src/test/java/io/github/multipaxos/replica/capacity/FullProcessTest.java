@@ -6,46 +6,15 @@ import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real tables in a fake heap, which gives each large row 2 MiB (rule BD5). */
+/** Real tables in a {@link PagedHeap} (rule BD5). */
 class FullProcessTest {
 
   record State(Table<Integer, String> rows) {}
 
   private static final long MIB = 1 << 20;
-
-  private static final class PagedHeap implements HeapGauge.Heap {
-    @Override
-    public long maxBytes() {
-      return 200 * MIB;
-    }
-
-    @Override
-    public long workableBytes() {
-      return maxBytes();
-    }
-
-    @Override
-    public long usedBytes() {
-      return maxBytes();
-    }
-
-    @Override
-    public long survivingBytes() {
-      return 0;
-    }
-
-    @Override
-    public long collections() {
-      return 0;
-    }
-
-    @Override
-    public long paddingOf(long length) {
-      return length > 1000 ? 2 * MIB - length : 0;
-    }
-  }
 
   /** The process refers to its groups weakly. */
   private final List<TableWarnings> running = new ArrayList<>();
@@ -62,10 +31,11 @@ class FullProcessTest {
     return new TableGauge(tables, warnings);
   }
 
-  @Test
-  void largeRowsCountWithTheirPages() {
+  @ParameterizedTest
+  @ValueSource(longs = {Long.MAX_VALUE, MIB})
+  void largeRowsCountWithTheirPages(long ownLimit) {
     Table<Integer, String> rows = store.state().rows();
-    while (rows.size() < 100 && gauge.reachedDefaultLimit(true) == 0) {
+    while (rows.size() < 100 && gauge.reachedHeapLimit(ownLimit) == 0) {
       rows.put(rows.size(), "x".repeat(2000));
     }
 

@@ -77,14 +77,14 @@ class HeapRoomTest {
     final HeapRoom room =
         new HeapRoom(gauge, () -> groups.stream().mapToLong(it -> it.room.bytes()).sum());
     long size;
-    boolean hasOwnLimit;
+    long ownLimit = Long.MAX_VALUE;
 
     Group() {
       groups.add(this);
     }
 
     long limit() {
-      return room.reachedLimit(size * MIB, !hasOwnLimit);
+      return room.reachedLimit(size * MIB, 0, ownLimit);
     }
 
     /** Removed rows stay in the heap as garbage. */
@@ -283,10 +283,28 @@ class HeapRoomTest {
   @Test
   void aGroupWithItsOwnLimitCountsForTheOthers() {
     Group limited = new Group();
-    limited.hasOwnLimit = true;
+    limited.ownLimit = 0;
 
     assertThat(limited.isFullAt(900)).isFalse();
     assertThat(main.isFullAt(1)).isTrue();
+  }
+
+  @Test
+  void anOwnLimitThatProtectsTheHeapReplacesThatOfTheHeap() {
+    main.ownLimit = 500 * MIB;
+    heap.application = 450;
+
+    assertThat(main.isFullAt(499)).isFalse();
+  }
+
+  @Test
+  void ownLimitsThatTogetherExceedTheHeapDoNotReplaceItsLimit() {
+    Group other = new Group();
+    other.ownLimit = 600 * MIB;
+    main.ownLimit = 600 * MIB;
+
+    assertThat(other.isFullAt(500)).isFalse();
+    assertThat(main.fill()).isEqualTo(340);
   }
 
   @Test
