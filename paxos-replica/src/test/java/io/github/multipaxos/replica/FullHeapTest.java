@@ -188,7 +188,7 @@ class FullHeapTest {
     "Parallel, 600000, 45",
     "G1, 2, 200000",
     "G1, 600000, 30",
-    "Z, 270000, 6",
+    "Z, 270000, 5",
     "Shenandoah, 135000, 100",
     "Shenandoah, 270000, 50"
   })

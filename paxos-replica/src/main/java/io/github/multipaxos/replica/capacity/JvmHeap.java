@@ -56,6 +56,8 @@ final class JvmHeap implements HeapGauge.Heap {
     static long workableBytes(long maxBytes) {
       if (IS_SHENANDOAH) {
         return maxBytes / 100 * 65; // It reports the unused end of a large row's region as free.
+      } else if (IS_ZGC) { // Each copy of a large command that is under way takes its own page.
+        return Math.max(maxBytes / 2, maxBytes - 16 * ZGC_PAGE_BYTES);
       }
       // Once its old generation is full, the parallel collector does little but collect.
       return POOLS.stream()
