@@ -72,7 +72,7 @@ public final class ErrorCodes {
    * The tables have reached the setting {@code tables.max-bytes} of the member that the message
    * names, or have nearly filled its heap or its disk. The command would add to them, or they have
    * gone on growing and it would not shrink them. It is rejected with the reason {@code TOO_LARGE}.
-   * Remove rows, or raise the limit. Reads still work.
+   * Make room as the message says, or raise the limit. Reads still work.
    */
   public static final String STATE_FULL = "STATE_FULL";
 

@@ -21,6 +21,13 @@ public interface Capacity {
     long reachedHeapLimit(long ownLimit);
 
     /**
+     * Returns what makes room, such as "remove rows". Called by any thread.
+     *
+     * @param isForHeap whether the tables of all groups of the process count
+     */
+    String remedy(boolean isForHeap);
+
+    /**
      * Returns why tables could exhaust the heap before they reach that limit, if they could. Only
      * the first caller in a process gets the answer, because all groups share the heap.
      */

@@ -11,6 +11,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.replica.capacity.PagedHeap;
 import io.github.multipaxos.replica.capacity.ProcessHeap;
 import io.github.multipaxos.replica.run.Transactions;
@@ -29,9 +30,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -260,6 +263,28 @@ class FullStateTest {
       cluster.rest(5);
 
       assertThat(cluster.propose("a").join()).isEqualTo("a");
+    }
+  }
+
+  @Test
+  void theRejectionAndTheWarningsNameIdempotencyKeysThatFillTheTables() {
+    try (var cluster = new DrivenReplicas(3, Desk::new, Map.of("tables.max-bytes", "150"))) {
+      Supplier<CompletableFuture<?>> call =
+          () ->
+              cluster
+                  .replica(1)
+                  .propose(new Keyed(UUID.randomUUID().toString(), 60_000, new Desk.Clear(), null));
+      call.get().join();
+      cluster.rest();
+
+      String advice = "shorten the retention of idempotency keys";
+      assertThatThrownBy(call.get()::join)
+          .hasMessageContaining(advice)
+          .hasMessageNotContaining("remove rows");
+      assertThat(cluster.warnings(2, NodeWarning.STATE_FULL))
+          .singleElement()
+          .asString()
+          .contains(advice);
     }
   }
 

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.replica.Ledger.Add;
 import io.github.multipaxos.replica.Ledger.Ring;
-import io.github.multipaxos.replica.capacity.ProcessHeap;
 import io.github.multipaxos.replica.capacity.TableWarnings;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
 import java.time.Duration;
@@ -66,20 +63,6 @@ class TableMachineTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> start(new Rich()))
         .withMessageContaining("add the first data with a command");
-  }
-
-  @Test
-  void theStatusNamesTheLargestTablesWellBeforeTheHeapIsFull() {
-    List<Store.Size> tables =
-        List.of(
-            new Store.Size("State.few", 1, 0, 1 << 20),
-            new Store.Size("State.jobs", 9, 0, 40 << 20));
-
-    assertThat(ProcessHeap.aboutSize(tables, 110 << 20)).isEmpty();
-    assertThat(ProcessHeap.aboutSize(tables, 100 << 20).map(NodeWarning::toString))
-        .get()
-        .asString()
-        .contains("LARGE_STATE", "State.jobs (9 rows, 40 MiB), State.few", "raise -Xmx");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.wrapper.Capacity;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
@@ -189,16 +190,23 @@ public final class Fullness implements Capacity {
 
   private String advice(boolean isOwn) {
     long missing = missingBytes;
+    boolean isByHeap = isOwn && missing == 0 && limit != maxBytes;
+    String remedy = Objects.requireNonNull(tables).remedy(isByHeap);
     if (isOwn && missing > 0) {
       return "; its disk lacks "
           + ((missing >> 20) + 1)
-          + " MiB of the room that it keeps for snapshots, so remove rows or enlarge the disk";
-    } else if (isOwn && limit != maxBytes) {
-      return "; its heap is nearly full after a collection, and tables take a large part of it, so"
-          + " remove rows, or raise -Xmx on one member after the other. The setting"
+          + " MiB of the room that it keeps for snapshots, so "
+          + remedy
+          + ", or enlarge the disk";
+    } else if (isByHeap) {
+      return "; its heap is nearly full after a collection, and tables take a large part of it, so "
+          + remedy
+          + ", or raise -Xmx on one member after the other. The setting"
           + " tables.max-bytes replaces this limit if it leaves 30 % of the heap";
     }
-    return "; remove rows, or raise "
+    return "; "
+        + remedy
+        + ", or raise "
         + (settings.diskTables().isPresent()
             ? "tables.max-bytes"
             : "-Xmx, and tables.max-bytes if it is set,")

@@ -4,14 +4,12 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.table.store.Store;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
 /** The heap of a process, and the tables of all groups that share it (rule BD5). Thread-safe. */
 public final class ProcessHeap {
@@ -21,9 +19,7 @@ public final class ProcessHeap {
   /** While a snapshot is written, the heap may hold each row twice. */
   private static final int PERCENT_OF_HEAP = 40;
 
-  private static final int NAMED_TABLES = 3;
-
-  private record Sized(Optional<NodeWarning> warning, long untilNanos) {}
+  private record Sized(LargestTables tables, long untilNanos) {}
 
   private final Set<TableWarnings> running =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -42,7 +38,7 @@ public final class ProcessHeap {
     this.heap = heap;
     this.gauge = new HeapGauge(heap);
     this.nanos = nanos;
-    this.sized = new Sized(Optional.empty(), nanos.getAsLong());
+    this.sized = new Sized(LargestTables.of(List.of()), nanos.getAsLong());
   }
 
   HeapRoom newRoom() {
@@ -71,41 +67,38 @@ public final class ProcessHeap {
     }
   }
 
-  /** Returns the warning if the tables of all groups are large for the heap. */
-  Optional<NodeWarning> warning() {
+  /** Returns the tables of all groups. */
+  LargestTables tables() {
     Sized known = sized;
     if (nanos.getAsLong() - known.untilNanos >= 0) {
       List<TableWarnings> groups = List.of(running.toArray(new TableWarnings[0]));
       List<Store.Size> tables = groups.stream().flatMap(it -> it.sizesInHeap().stream()).toList();
       long until = nanos.getAsLong() + Duration.ofMillis(groups.size() - 1).toNanos();
-      known = new Sized(aboutSize(tables, heap.maxBytes()), until);
+      known = new Sized(LargestTables.of(tables), until);
       sized = known;
     }
-    return known.warning;
+    return known.tables;
   }
 
-  /** Returns the warning for a process with these tables, if they are large for its heap. */
-  public static Optional<NodeWarning> aboutSize(List<Store.Size> tables, long heapBytes) {
-    long bytes = tables.stream().mapToLong(Store.Size::heapBytes).sum();
-    if (bytes < heapBytes / 100 * PERCENT_OF_HEAP) {
+  /** Returns the warning if the tables of all groups are large for the heap. */
+  Optional<NodeWarning> warning() {
+    LargestTables tables = tables();
+    long heapBytes = heap.maxBytes();
+    if (tables.bytes() < heapBytes / 100 * PERCENT_OF_HEAP) {
       return Optional.empty();
     }
-    String largest =
-        tables.stream()
-            .sorted(Comparator.comparingLong(Store.Size::heapBytes).reversed())
-            .limit(NAMED_TABLES)
-            .map(it -> it.place() + " (" + it.rows() + " rows, " + (it.heapBytes() >> 20) + " MiB)")
-            .collect(Collectors.joining(", "));
     return Optional.of(
         NodeWarning.of(
             NodeWarning.LARGE_STATE,
             "the tables of this process take about "
-                + (bytes >> 20)
+                + (tables.bytes() >> 20)
                 + " MiB of a heap of "
                 + (heapBytes >> 20)
                 + " MiB, and may soon be full. The largest are "
-                + largest
-                + ". Remove rows, or raise -Xmx or set tables.store=disk on one member after the other"
+                + tables.names()
+                + ". To make room, "
+                + tables.remedy()
+                + ", or raise -Xmx or set tables.store=disk on one member after the other"
                 + " (docs/use/tables-on-disk.md)"));
   }
 }

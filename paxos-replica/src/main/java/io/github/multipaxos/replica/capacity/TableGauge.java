@@ -30,6 +30,11 @@ public final class TableGauge implements Capacity.Gauge {
   }
 
   @Override
+  public String remedy(boolean isForHeap) {
+    return (isForHeap ? heap.tables() : LargestTables.of(store.sizes())).remedy();
+  }
+
+  @Override
   public Optional<String> takeBlindSpot() {
     return heap.takeBlindSpot();
   }

@@ -183,7 +183,7 @@ public final class TableWarnings {
     List<String> timers = new ArrayList<>();
     List<String> texts = new ArrayList<>();
     for (Store.Size it : sizes) {
-      if (it.parked() > 0 && it.place().equals(EndedSessions.PLACE)) {
+      if (it.parked() > 0 && it.place().equals(EndedSessions.NAME)) {
         texts.add(
             "calls of onSessionEnd() are parked, because they have thrown: "
                 + it.parked()

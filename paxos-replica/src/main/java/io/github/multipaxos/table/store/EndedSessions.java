@@ -16,10 +16,8 @@ public final class EndedSessions {
   /** The record with the hidden component. */
   public static final Class<?> TABLES = PaxosSessions.class;
 
-  /** What {@link Store#sizes} calls these timers. */
-  public static final String PLACE = "PaxosSessions.ended";
-
-  private static final String NAME = "paxos:ended";
+  /** The stored name of these timers. */
+  public static final String NAME = "paxos:ended";
 
   /** So many timers pass to a new command version in one request, so that none stalls. */
   private static final int RENEWED_PER_REQUEST = 1000;

@@ -50,7 +50,7 @@ public final class Store<S> {
   /** The timer that fires next. */
   public record Timer(Deadlines<Object> deadlines, Object key, long atMillis) {}
 
-  /** The size of a component that has rows, or of an index. */
+  /** The size of a component or of an index. The place of a hidden one is its stored name. */
   public record Size(String place, int rows, int parked, long heapBytes) {}
 
   private final Schema<S> schema;
@@ -719,8 +719,9 @@ public final class Store<S> {
     List<Size> sizes = new ArrayList<>();
     for (Slot slot : slots) {
       Rows rows = slot.live();
+      String place = hidden.contains(slot) ? slot.part().name() : slot.part().place();
       long bytes = rows.heapBytes() + rows.padding();
-      sizes.add(new Size(slot.part().place(), rows.size(), rows.parkedCount(), bytes));
+      sizes.add(new Size(place, rows.size(), rows.parkedCount(), bytes));
       rows.indexes()
           .forEach(
               it ->

@@ -2,10 +2,17 @@ package io.github.multipaxos.replica.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.replica.keys.IdempotencyKeys;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.EndedSessions;
+import io.github.multipaxos.table.store.KeyRows;
 import io.github.multipaxos.table.store.Store;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,7 +26,8 @@ class FullProcessTest {
   /** The process refers to its groups weakly. */
   private final List<TableWarnings> running = new ArrayList<>();
 
-  private final ProcessHeap heap = new ProcessHeap(new PagedHeap(), () -> 0);
+  private long nanos;
+  private final ProcessHeap heap = new ProcessHeap(new PagedHeap(), () -> nanos);
   private final Store<State> store = new Store<>(Store.<State>schemaOf(State.class));
   private final TableGauge gauge = run(store);
 
@@ -29,6 +37,62 @@ class FullProcessTest {
     warnings.setRunning(true);
     running.add(warnings);
     return new TableGauge(tables, warnings);
+  }
+
+  private static void putRows(Store<State> tables, int count) {
+    IntStream.range(0, count).forEach(it -> tables.state().rows().put(it, "x".repeat(2000)));
+  }
+
+  @Test
+  void theStatusNamesTheLargestTablesWellBeforeTheHeapIsFull() {
+    putRows(store, 39);
+    assertThat(heap.warning()).isEmpty();
+
+    putRows(store, 40);
+
+    assertThat(heap.warning().orElseThrow().toString())
+        .contains("LARGE_STATE", "are State.rows (40 rows, 80 MiB). ", "remove rows", "raise -Xmx");
+  }
+
+  @Test
+  void theKeysOfAnyGroupAreNamedWhenTheyFillTheHeap() {
+    Store<State> other =
+        new Store<>(
+            Store.<State>schemaOf(State.class, IdempotencyKeys.TABLES, new Converter<?>[0]));
+    run(other);
+    KeyRows keys = new KeyRows(other);
+    for (int i = 0; i < 40; i++) {
+      keys.add(
+          new UUID(0, i),
+          1000,
+          new KeyRows.Use(new byte[KeyRows.COMMAND_BYTES], "", new byte[2000]));
+    }
+    putRows(store, 1);
+    nanos += 1_000_000_000;
+
+    assertThat(heap.warning().orElseThrow().toString())
+        .contains("are the idempotency keys (40 rows, 80 MiB), State.rows", "shorten the retention")
+        .doesNotContain("remove rows");
+    assertThat(gauge.remedy(/* isForHeap= */ true)).contains("retention of idempotency keys");
+    assertThat(gauge.remedy(/* isForHeap= */ false)).isEqualTo("remove rows");
+  }
+
+  @Test
+  void noHiddenTableShowsItsOwnNameOrAsksForARemoval() {
+    List<Class<?>> hidden = new ArrayList<>(IdempotencyKeys.TABLES);
+    hidden.add(EndedSessions.TABLES);
+    List<Store.Size> all =
+        new Store<>(Store.schemaOf(State.class, hidden, new Converter<?>[0])).sizes();
+
+    assertThat(all)
+        .filteredOn(it -> !it.place().equals("State.rows"))
+        .hasSize(10)
+        .allSatisfy(
+            it -> {
+              LargestTables one = LargestTables.of(List.of(new Store.Size(it.place(), 1, 0, MIB)));
+              assertThat(one.names()).doesNotContain(it.place());
+              assertThat(one.remedy()).doesNotContain("remove");
+            });
   }
 
   @ParameterizedTest
