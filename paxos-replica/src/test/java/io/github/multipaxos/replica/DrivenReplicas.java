@@ -32,6 +32,10 @@ import java.util.function.Supplier;
 final class DrivenReplicas implements AutoCloseable {
 
   final Driver driver = new Driver();
+
+  /** How long each task on the snapshots takes, for the members that start from now on. */
+  Duration snapshotTime = Duration.ZERO;
+
   private final int size;
   private final Map<String, String> settings;
   private final Map<Integer, MemoryDisk> disks = new HashMap<>();
@@ -83,6 +87,9 @@ final class DrivenReplicas implements AutoCloseable {
     Consumer<PaxosNode.Builder<?, ?>> place =
         node -> {
           place(id, node.settings(Settings.of(all)));
+          if (!snapshotTime.isZero()) {
+            process(id).snapshotsCost(snapshotTime::toNanos);
+          }
         };
     try {
       ServedMachine<?, ?, ?> served = served(machine);

@@ -12,6 +12,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.replica.capacity.PagedHeap;
 import io.github.multipaxos.replica.capacity.ProcessHeap;
 import io.github.multipaxos.replica.run.Transactions;
@@ -285,6 +286,29 @@ class FullStateTest {
           .singleElement()
           .asString()
           .contains(advice);
+    }
+  }
+
+  @Test
+  void aMemberInstallsNoSnapshotWhileItsOwnKeepsTheOldTables() {
+    try (var cluster = new DrivenReplicas(3, Desk::new, Map.of("snapshot-bytes", "0"))) {
+      cluster.snapshotTime = Duration.ofSeconds(30);
+      cluster.start(2, Desk::new);
+      cluster.propose(1, new Desk.Add("old"));
+      cluster.rest();
+      CompletableFuture<?> own = cluster.node(2).snapshot();
+      cluster.driver.network().isolate(NodeId.of(2), List.of(NodeId.of(1), NodeId.of(3)));
+      for (int i = 0; i < 4; i++) {
+        cluster.propose(1, new Desk.Add("new " + i));
+        cluster.node(1).snapshot().join();
+        cluster.node(3).snapshot().join();
+      }
+      long newest = cluster.node(1).status().appliedSlot();
+
+      cluster.driver.network().healAll();
+      cluster.driver.await(() -> cluster.node(2).status().appliedSlot() >= newest);
+
+      assertThat(own).isDone();
     }
   }
 

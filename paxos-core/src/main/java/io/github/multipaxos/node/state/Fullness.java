@@ -67,6 +67,10 @@ public final class Fullness implements Capacity {
         cause);
   }
 
+  public boolean hasTablesInHeap() {
+    return tables != null && settings.diskTables().isEmpty();
+  }
+
   void onNote(NodeId origin, ClusterNote note, long slotMillis) {
     if (note.value() == 0) {
       notes.remove(origin);
