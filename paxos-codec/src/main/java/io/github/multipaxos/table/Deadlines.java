@@ -18,13 +18,14 @@ import java.util.OptionalLong;
  *
  * <p>A timer fires once, and at the same position in the log on every replica. If the cluster has
  * no leader at the deadline, the timer fires late. Due timers fire before the next command, unless
- * there are over 32 of them, or they take much time. They then take turns with the commands, which
- * keep at least half of the time unless they add timers faster than those fire. To check whether a
- * timer is already due, a command can compare {@link #deadlineMillis} with {@code at.timeMillis()}.
+ * there are over 32 of them, or they take much time. They then take turns with the commands, and
+ * get the time that those do not use. Busy commands keep at least half of the time unless they add
+ * timers faster than those fire. To check whether a timer is already due, a command can compare
+ * {@link #deadlineMillis} with {@code at.timeMillis()}.
  *
- * <p>The leader tries the handlers of a backlog before their turn, and undoes that. So a handler
- * may be called more often than its timer fires. While the tables are full, timers that go on
- * adding to them are slowed more and more, and later timers wait behind them.
+ * <p>The leader tries the handlers of a backlog or a long job before their turn, and undoes that.
+ * So a handler may be called more often than its timer fires. While the tables are full, timers
+ * that go on adding to them are slowed more and more, and later timers wait behind them.
  *
  * <p>A handler may schedule its own timer for the present time again, to continue a long job. The
  * timer then fires behind the other due timers, many times in each turn. After a minute of that,

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * What a leader's tick says about the timers of tables, from level 14 on (rule BD12). Only the
  * leader's measure of their cost decides it, so it is in the log.
  *
- * @param timers how many due timers the tick may fire
+ * @param timers how many due timers the tick may fire. From level 15 on, a turn with repeats says
+ *     here how many timers may share them
  * @param repeats how often it may fire those again that have not advanced
  * @param holdsBack whether the commands after it leave all timers to the ticks
  */

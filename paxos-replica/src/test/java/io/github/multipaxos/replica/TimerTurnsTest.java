@@ -2,8 +2,11 @@ package io.github.multipaxos.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
@@ -28,9 +31,13 @@ class TimerTurnsTest {
     NOW,
     FIXED_DELAY,
     FIXED_RATE,
+    EACH_SECOND,
     OTHER_KEY,
     /** Like {@link #NOW}, and adds a row of 20 kB. */
-    APPEND
+    APPEND,
+    /** Adds a row, and asks for a retry in five seconds. */
+    RETRY,
+    THROW
   }
 
   record Plan(Then then, long dueMillis, long micros, long left) {}
@@ -62,10 +69,16 @@ class TimerTurnsTest {
       spend.accept(plan.micros * MICROSECOND);
       if (plan.then == Then.APPEND) {
         state().lines().put(plan.left, "x".repeat(20_000));
+      } else if (plan.then == Then.RETRY) {
+        state().lines().put(key, "undone");
+        throw new RefusedException("the outbox is full").withRetryAfter(Duration.ofSeconds(5));
+      } else if (plan.then == Then.THROW) {
+        throw new IllegalStateException("a bug");
       }
       long due =
           switch (plan.then) {
             case FIXED_RATE -> plan.dueMillis + 1;
+            case EACH_SECOND -> plan.dueMillis + 1000;
             case FIXED_DELAY -> at.timeMillis() + 1;
             default -> at.timeMillis();
           };
@@ -98,14 +111,19 @@ class TimerTurnsTest {
   }
 
   private DrivenReplicas cluster;
+  private Jobs leading;
   private long answers;
   private long answerNanos;
   private long longestGapNanos;
 
   /** Only the calls of member 1, which leads, take time, since all members share one clock. */
   private void start(int size) {
-    cluster = new DrivenReplicas(size, () -> new Jobs(nanos -> {}));
-    cluster.start(1, () -> new Jobs(nanos -> cluster.process(1).spend(nanos)));
+    start(size, Map.of());
+  }
+
+  private void start(int size, Map<String, String> settings) {
+    cluster = new DrivenReplicas(size, () -> new Jobs(nanos -> {}), settings);
+    cluster.start(1, () -> leading = new Jobs(nanos -> cluster.process(1).spend(nanos)));
     cluster.rest();
     cluster.driver.elect(1);
     cluster.rest();
@@ -178,6 +196,79 @@ class TimerTurnsTest {
     assertThat(answersInThreeSeconds()).as("commands of a millisecond").isGreaterThan(1500);
     assertThat(answersInThreeSeconds()).isGreaterThan(1500);
     assertThat(cluster.propose(1, new Count())).isEqualTo(0);
+  }
+
+  /** The slower tick is that of a further group. */
+  @ParameterizedTest
+  @CsvSource({"20ms, 500, 1100", "100ms, 100, 1100", "100ms, 250, 2000"})
+  void periodicTimersGetTheTimeThatCommandsDoNotUse(String tick, int count, long micros) {
+    start(1, Map.of("tick", tick, "heartbeat", "500ms", "election-timeout", "2s"));
+    cluster.propose(1, new Start(1, count, 5, Then.EACH_SECOND, micros, Long.MAX_VALUE));
+    var load =
+        OpenLoad.start(
+            cluster.driver,
+            50,
+            Duration.ofSeconds(5),
+            any -> cluster.replica(1).propose(new Count()));
+
+    cluster.driver.advance(Duration.ofSeconds(20));
+    load.stop();
+
+    assertThat(lateMillis()).isLessThan(1000);
+  }
+
+  @Test
+  void jobsThatCommandsBeginGetTheTimeThatThoseDoNotUse() {
+    start(1);
+    long[] key = {0};
+    var load =
+        OpenLoad.start(
+            cluster.driver,
+            83,
+            Duration.ofSeconds(5),
+            any ->
+                cluster
+                    .replica(1)
+                    .propose(new Start(key[0]++, 1, 1000, Then.EACH_SECOND, 2000, 3)));
+
+    cluster.driver.advance(Duration.ofSeconds(20));
+    load.stop();
+
+    assertThat(lateMillis()).isLessThan(1000);
+  }
+
+  private long lateMillis() {
+    long next =
+        cluster.driver.await(
+            cluster.<State>replica(1).read(it -> it.timers().nextDeadlineMillis()));
+    return cluster.driver.await(cluster.node(1).read(Consistency.LOCAL, Moment::timeMillis)) - next;
+  }
+
+  @Test
+  void timersThatAskForARetryDelayNoOther() {
+    start(1);
+    cluster.propose(1, new Start(1, 10_000, 0, Then.RETRY, 1, 1));
+    cluster.propose(1, new Start(20_000, 1, 0, Then.NOTHING, 1, 1));
+
+    cluster.driver.advance(Duration.ofSeconds(1));
+
+    assertThat(cluster.propose(1, new Count())).isEqualTo(10_000);
+    assertThat(lines()).isZero();
+    assertThat(cluster.warnings(1, NodeWarning.TIMERS_PARKED)).isEmpty();
+  }
+
+  @Test
+  void aTrialGoesOnBehindHandlersThatThrowAndCountsNoFailure() {
+    start(1);
+    cluster.propose(1, new Start(1, 2000, 0, Then.THROW, 1, 1));
+    cluster.propose(1, new Start(20_000, 1, 0, Then.NOTHING, 1, 1));
+
+    cluster.driver.advance(Duration.ofMillis(500));
+
+    assertThat(cluster.propose(1, new Count())).isEqualTo(2000);
+    assertThat(Transactions.of(leading).warnings().failures())
+        .singleElement()
+        .satisfies(it -> assertThat(it.count()).isEqualTo(2000));
   }
 
   @Test

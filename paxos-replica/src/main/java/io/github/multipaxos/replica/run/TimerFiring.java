@@ -17,11 +17,14 @@ final class TimerFiring {
    * @param timers how many it may fire in all
    * @param due how many of these may be due ones
    * @param repeats how many may be ones that have just fired without advancing
+   * @param jobs nothing repeats while more timers than these wait for a repeat
    */
-  record Allowance(int timers, int due, int repeats) {
+  record Allowance(int timers, int due, int repeats, int jobs) {
+
+    static final Allowance NOTHING = new Allowance(0, 0, 0, 0);
 
     /** That of every request below level 14. */
-    static final Allowance FIXED = new Allowance(1000, 1000, 256);
+    static final Allowance FIXED = new Allowance(1000, 1000, 256, 1000);
   }
 
   private final Store<?> store;
@@ -36,6 +39,7 @@ final class TimerFiring {
   private int fired;
 
   private int repeated;
+  private int jobs;
   private boolean hasLeftTimers;
 
   /**
@@ -64,6 +68,11 @@ final class TimerFiring {
     return repeated;
   }
 
+  /** Returns the most timers that have waited for a repeat at once in the last request. */
+  int jobs() {
+    return jobs;
+  }
+
   /** Returns whether timers were still due when the last request had used its allowance. */
   boolean hasLeftTimers() {
     return hasLeftTimers;
@@ -78,6 +87,7 @@ final class TimerFiring {
     if (!continues) {
       fired = 0;
       repeated = 0;
+      jobs = 0;
       moved.clear();
     }
     Store.Timer due = dueTimer(at);
@@ -93,6 +103,7 @@ final class TimerFiring {
         moved.remove();
         repeated++;
       }
+      jobs = Math.max(jobs, moved.size());
       due = dueTimer(at);
     }
     hasLeftTimers = due != null;
@@ -105,9 +116,10 @@ final class TimerFiring {
 
   /** Returns the first of the moved timers that no other handler has changed since. */
   private Store.@Nullable Timer timerToRepeat(Moment at) {
-    while (!moved.isEmpty() && repeated < allowance.repeats) {
+    while (!moved.isEmpty() && repeated < allowance.repeats && moved.size() <= allowance.jobs) {
       Store.Timer timer = moved.element();
-      if (store.read(() -> deadlineOf(timer)) == at.timeMillis() + 1) {
+      long deadline = store.isCaller() ? deadlineOf(timer) : store.read(() -> deadlineOf(timer));
+      if (deadline == at.timeMillis() + 1) {
         return timer;
       }
       moved.remove();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the turn that a leader proposes next (rule BD12). The protocol thread calls {@link
- * #next}, and the thread that applies calls {@link #afterTimers}.
+ * #next}, and the thread that applies reports what has fired.
  */
 final class TimerProposals {
 
@@ -25,20 +25,27 @@ final class TimerProposals {
   /** Sessions and keys expire only in requests, so a long rest has empty turns at this distance. */
   private static final long LONGEST_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /**
-   * After a longer time without a turn, the cost of the last repeats says nothing about new ones.
-   */
-  private static final long SAME_JOB_NANOS = TimeUnit.SECONDS.toNanos(2);
-
   private final TimerPace pace;
   private final TimerGrowth growth;
   private final TimerTrial trials;
   private volatile @Nullable PaxosNode<?, ?> node;
-  private volatile @Nullable CompletableFuture<Integer> trial;
+  private volatile @Nullable CompletableFuture<TimerTrial.Result> trial;
   private volatile long startMillis;
   private volatile long backlogMillis = Timers.NONE;
+
+  /** How many timers the last request has left without advancing, and when such jobs began. */
+  private volatile int jobs;
+
+  private volatile long jobsMillis = Timers.NONE;
+
+  /** The steps of jobs that commands may have fired since the trial, at two for each job. */
+  private volatile int overtaken;
+
+  private volatile boolean countsJobs;
+  private volatile boolean needsHold;
   private volatile long pausedUntilNanos;
   private volatile long turnNanos;
+  private volatile boolean hasProposed;
   private long proposed;
 
   TimerProposals(TimerPace pace, TimerGrowth growth, TimerTrial trials) {
@@ -57,56 +64,102 @@ final class TimerProposals {
   }
 
   /**
-   * Called after a request has fired timers.
+   * Called after a request has fired timers, the first of which was due at {@code firstMillis}.
    *
    * @param backlogMillis the first deadline that it has left due, or {@link Timers#NONE}
    * @param pausedUntilNanos the time before which full tables allow no further timer
    */
-  void afterTimers(long backlogMillis, long pausedUntilNanos) {
+  void afterTimers(
+      boolean isTurn, long firstMillis, int jobs, long backlogMillis, long pausedUntilNanos) {
+    if (isTurn || jobs == 0) {
+      trial = null;
+    }
+    this.jobs = jobs;
+    this.jobsMillis = jobs == 0 ? Timers.NONE : Math.min(jobsMillis, firstMillis);
     this.backlogMillis = backlogMillis;
     this.pausedUntilNanos = pausedUntilNanos;
-    if (trial != null) {
-      trial = null;
+    int before = overtaken;
+    overtaken = Math.min(before + 2 * jobs, pace.mostTimers());
+  }
+
+  /** Drops the trial of work that is gone. After an own turn, the next trial awaits no tick. */
+  void afterSlot(boolean hasWork, boolean countsJobs, boolean needsHold) {
+    this.countsJobs = countsJobs;
+    this.needsHold = needsHold;
+    if (!hasWork) {
+      afterTimers(/* isTurn= */ true, Timers.NONE, 0, Timers.NONE, pausedUntilNanos);
+    }
+    if (hasProposed && trial == null) {
+      hasProposed = false;
+      var unused = growth.isSlowing() ? null : trial();
     }
   }
 
   /** Returns the turn to propose now, if any. */
   Optional<TimerTurn> next(long nowNanos) {
-    int size = pace.timers();
     boolean isPaused = growth.isSlowing() && nowNanos - pausedUntilNanos < 0;
-    int due = isPaused ? 0 : fitting(size);
-    if (due > 0 && !pace.isResting(nowNanos)) {
-      int repeats = nowNanos - turnNanos < SAME_JOB_NANOS ? pace.repeats() : 1;
-      proposed++;
-      turnNanos = nowNanos;
-      return Optional.of(new TimerTurn(due, repeats, pace.wantsHold()));
-    } else if (proposed == 0 || nowNanos - turnNanos >= LONGEST_GAP_NANOS) {
-      proposed++;
-      turnNanos = nowNanos;
-      return Optional.of(new TimerTurn(0, 0, /* holdsBack= */ true));
+    CompletableFuture<TimerTrial.Result> tried = isPaused ? null : trial();
+    boolean isTrying = tried != null && !tried.isDone();
+    boolean isOverdue = proposed == 0 || nowNanos - turnNanos >= LONGEST_GAP_NANOS;
+    boolean mayFire = !isPaused && !isTrying && !pace.isResting(nowNanos);
+    if (!mayFire && !needsHold && (isTrying || !isOverdue)) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    TimerTurn turn = mayFire ? fitting(tried) : new TimerTurn(0, 0, /* holdsBack= */ true);
+    proposed++;
+    turnNanos = nowNanos;
+    hasProposed = true;
+    return Optional.of(turn);
   }
 
-  /** Returns how many due timers the next turn may have, or 0 while their trial is under way. */
-  private int fitting(int size) {
-    int untried = Math.min(size, TimerTurns.UNTRIED_TIMERS);
-    PaxosNode<?, ?> reader = node;
-    boolean mayHaveHung = backlogMillis < startMillis && proposed < FIRST_UNTRIED_TURNS;
-    if (size == untried || backlogMillis == Timers.NONE || mayHaveHung || reader == null) {
-      return untried;
+  private TimerTurn fitting(@Nullable CompletableFuture<TimerTrial.Result> tried) {
+    int untried = Math.min(pace.timers(), TimerTurns.UNTRIED_TIMERS);
+    if (tried == null || tried.isCompletedExceptionally()) {
+      boolean repeats = backlogMillis == Timers.NONE && wantsTrial() && mayHaveHung();
+      return turn(repeats && countsJobs ? jobs : untried, repeats ? untried : 0);
     }
-    CompletableFuture<Integer> running = trial;
-    if (running == null) {
-      running = reader.read(Consistency.LOCAL, at -> measure(size, at));
+    TimerTrial.Result reached = tried.join();
+    int repeats = Math.max(0, reached.repeats() - overtaken);
+    if (repeats == 0 || !countsJobs) {
+      // Timers that become due after the trial may have as many places as without one.
+      return turn(Math.max(reached.due(), reached.isSpent() ? 1 : untried), repeats);
+    } else if (reached.due() > reached.jobs() + TimerTurns.UNTRIED_TIMERS) {
+      // The turn cannot name both numbers, so an untried job could take these repeats.
+      return turn(reached.due(), Math.min(repeats, TimerTurns.UNTRIED_TIMERS));
+    }
+    return turn(reached.jobs(), repeats);
+  }
+
+  private boolean wantsTrial() {
+    return backlogMillis != Timers.NONE ? pace.gainsByTrial() : jobs > 0 && pace.timers() > jobs;
+  }
+
+  private boolean mayHaveHung() {
+    return Math.min(backlogMillis, jobsMillis) < startMillis && proposed < FIRST_UNTRIED_TURNS;
+  }
+
+  /** Returns the trial of the next turn, and begins it if necessary; null if the turn has none. */
+  private @Nullable CompletableFuture<TimerTrial.Result> trial() {
+    PaxosNode<?, ?> reader = node;
+    CompletableFuture<TimerTrial.Result> running = trial;
+    if (reader == null || !wantsTrial() || mayHaveHung()) {
+      return null;
+    } else if (running == null) {
+      running = reader.read(Consistency.LOCAL, this::measure);
       trial = running;
     }
-    return running.isCompletedExceptionally() ? untried : running.getNow(0);
+    return running;
   }
 
-  private int measure(int size, Moment at) {
-    TimerTrial.Result result = trials.measure(size, pace.budgetNanos(), at);
+  private TimerTurn turn(int timers, int repeats) {
+    return new TimerTurn(timers, repeats, pace.wantsHold());
+  }
+
+  private TimerTrial.Result measure(Moment at) {
+    int most = growth.isSlowing() ? pace.timers() : pace.mostTimers();
+    overtaken = 0;
+    TimerTrial.Result result = trials.measure(most, pace.budgetNanos(), at);
     pace.afterTrial(result.nanos());
-    return result.timers();
+    return result;
   }
 }

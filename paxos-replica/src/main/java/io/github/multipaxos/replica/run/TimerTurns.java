@@ -3,6 +3,7 @@ package io.github.multipaxos.replica.run;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.replica.run.TimerFiring.Allowance;
+import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.TimerTurn;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -19,8 +20,7 @@ final class TimerTurns implements TimerTurn.Taker {
   /** A request has to fire its timers without knowing their cost, so it fires few. */
   static final int UNTRIED_TIMERS = 32;
 
-  private static final Allowance OF_COMMAND = new Allowance(UNTRIED_TIMERS, UNTRIED_TIMERS, 0);
-  private static final Allowance NOTHING = new Allowance(0, 0, 0);
+  private static final Allowance OF_COMMAND = new Allowance(UNTRIED_TIMERS, UNTRIED_TIMERS, 0, 0);
 
   private final Transactions<?> transactions;
   private final TimerFiring firing;
@@ -33,6 +33,7 @@ final class TimerTurns implements TimerTurn.Taker {
   private boolean isInForce;
   private boolean isHeldBack;
   private boolean measures = true;
+  private long requestMillis;
   private volatile boolean proposesTurns;
 
   TimerTurns(Transactions<?> transactions, LongSupplier clock, BooleanSupplier isFull) {
@@ -58,16 +59,21 @@ final class TimerTurns implements TimerTurn.Taker {
     isInForce = transactions.calls().hasTimerTurns();
     isHeldBack &= isInForce;
     firing.allow(allowance());
+    pace.setInCommands(given == null, clock);
   }
 
   private Allowance allowance() {
     if (!isInForce || (turn != null && turn.isPlain())) {
       return Allowance.FIXED;
     } else if (turn == null) {
-      return isHeldBack ? NOTHING : OF_COMMAND;
+      return isHeldBack ? Allowance.NOTHING : OF_COMMAND;
+    } else if (turn.repeats() > 0 && transactions.calls().isLossless()) {
+      // A job that a command has begun since the trial must not get the repeats of another.
+      int due = turn.timers() + UNTRIED_TIMERS;
+      return new Allowance(due + turn.repeats(), due, turn.repeats(), turn.timers());
     }
     int due = Math.max(turn.timers(), isHeldBack || turn.holdsBack() ? 0 : UNTRIED_TIMERS);
-    return new Allowance(Math.max(due, turn.repeats()), due, turn.repeats());
+    return new Allowance(Math.max(due, turn.repeats()), due, turn.repeats(), Integer.MAX_VALUE);
   }
 
   /** Runs the machine's {@code onTime}, which fires the timers, and notes what that has cost. */
@@ -76,8 +82,10 @@ final class TimerTurns implements TimerTurn.Taker {
       onTime.run();
       return;
     }
-    if (measures && firing.allowance().timers() > 0 && firing.dueTimer(at) != null) {
-      measure(onTime, at);
+    requestMillis = at.timeMillis();
+    Store.Timer first = measures && firing.allowance().timers() > 0 ? firing.dueTimer(at) : null;
+    if (first != null) {
+      measure(onTime, first.atMillis(), at);
     } else {
       onTime.run();
     }
@@ -86,13 +94,14 @@ final class TimerTurns implements TimerTurn.Taker {
       growth.onSize(isFull.getAsBoolean(), transactions.store().heapBytes());
       pace.hold(at.timeMillis());
     }
-    pace.afterRequest(turn == null, at.timeMillis());
+    pace.afterRequest(at.timeMillis());
   }
 
-  private void measure(Runnable onTime, Moment at) {
+  private void measure(Runnable onTime, long firstMillis, Moment at) {
     long before = transactions.timerCount();
     long bytesBefore = transactions.store().heapBytes();
     growth.onSize(isFull.getAsBoolean(), bytesBefore);
+    LongSupplier written = transactions.countBytes();
     long began = clock.getAsLong();
     onTime.run();
     long ended = clock.getAsLong();
@@ -106,24 +115,30 @@ final class TimerTurns implements TimerTurn.Taker {
               before,
               transactions.timerCount(),
               transactions.nextDeadlineMillis(),
-              bytes - bytesBefore);
+              written.getAsLong());
       if (turn == null) {
         pace.afterCommand(work, at.timeMillis());
       } else {
-        pace.afterTurn(work, at.timeMillis(), ended);
+        pace.afterTurn(work, firstMillis, at.timeMillis(), ended);
       }
-      long pauseNanos = growth.pauseNanos(work.grownBytes(), bytes);
+      long pauseNanos = growth.pauseNanos(bytes - bytesBefore, bytes);
       if (pauseNanos > 0) {
         pace.startSmall();
       }
+      long backlogMillis = firing.hasLeftTimers() ? work.nextMillis() : Timers.NONE;
       proposals.afterTimers(
-          firing.hasLeftTimers() ? work.nextMillis() : Timers.NONE, ended + pauseNanos);
+          turn != null, firstMillis, firing.jobs(), backlogMillis, ended + pauseNanos);
     }
   }
 
   /** Returns when a tick must begin or end the holding back. Called after each slot. */
   long nextDeadlineMillis() {
     proposesTurns = measures && transactions.calls().hasTimerTurns();
+    pace.setInCommands(false, clock);
+    proposals.afterSlot(
+        /* hasWork= */ transactions.nextDeadlineMillis() <= requestMillis + 1,
+        /* countsJobs= */ transactions.calls().isLossless(),
+        /* needsHold= */ pace.wantsHold() && !isHeldBack);
     if (isHeldBack) {
       return pace.holdUntilMillis();
     }

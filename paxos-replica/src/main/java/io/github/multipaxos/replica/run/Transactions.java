@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -335,19 +336,43 @@ public final class Transactions<S> {
     return failure == null && isMoved && calls.mayTimersRepeat();
   }
 
-  /** Schedules the retry of a timer whose handler has thrown, or parks it (rule BD6). */
-  private void putOff(Store.Timer timer, Throwable failure, Moment at) {
-    if (failure instanceof RefusedException refusal && refusal.retryAfter().isPresent()) {
-      long pause = Math.max(1, TimeUnit.MILLISECONDS.convert(refusal.retryAfter().get()));
-      move(timer, at.timeMillis() + Math.min(pause, Timers.NONE - 1 - at.timeMillis()));
-    } else {
-      report(handlerOf(timer.deadlines()).description, ". The timer is parked", failure, at);
-      move(timer, Timers.NONE);
+  /** Does to the state what {@link #fire} does, but within a trial, and tells nobody. */
+  boolean tryTimer(Store.Timer timer, Moment at) {
+    Store<S>.Savepoint rows = store.savepoint();
+    Runnable dropEvents = events.savepoint();
+    try {
+      callHandler(timer, at);
+      return isMoved;
+    } catch (Throwable e) {
+      if (BoundedCalls.errorOfProcess(e) != null) {
+        throw e;
+      }
+      rows.rollBack();
+      dropEvents.run();
+      timer.deadlines().schedule(timer.key(), retryMillis(e, at));
+      return false;
     }
   }
 
+  /** Schedules the retry of a timer whose handler has thrown, or parks it (rule BD6). */
+  private void putOff(Store.Timer timer, Throwable failure, Moment at) {
+    long retryMillis = retryMillis(failure, at);
+    if (retryMillis == Timers.NONE) {
+      report(handlerOf(timer.deadlines()).description, ". The timer is parked", failure, at);
+    }
+    move(timer, retryMillis);
+  }
+
+  private static long retryMillis(Throwable failure, Moment at) {
+    if (failure instanceof RefusedException refusal && refusal.retryAfter().isPresent()) {
+      long pause = Math.max(1, TimeUnit.MILLISECONDS.convert(refusal.retryAfter().get()));
+      return at.timeMillis() + Math.min(pause, Timers.NONE - 1 - at.timeMillis());
+    }
+    return Timers.NONE;
+  }
+
   /** Fires a timer within a call that may write. */
-  void callHandler(Store.Timer timer, Moment at) {
+  private void callHandler(Store.Timer timer, Moment at) {
     Deadlines<Object> deadlines = timer.deadlines();
     deadlines.cancel(timer.key());
     handlerOf(deadlines).call.accept(timer.key(), at);
@@ -359,10 +384,16 @@ public final class Transactions<S> {
   }
 
   /**
-   * Returns a count that grows with the rows that calls change and the events that they publish.
+   * Returns what measures how much the calls write from now on, until the end of the slot. Rows
+   * that only replace others need heap just for a while, so they count a quarter.
    */
-  long heldBytes() {
-    return store.movedBytes() + events.publishedBytes();
+  LongSupplier countBytes() {
+    long size = store.heapBytes();
+    long moved = store.movedBytes();
+    long published = events.publishedBytes();
+    return () ->
+        Math.max(store.heapBytes() - size, (store.movedBytes() - moved) / 4)
+            + (events.publishedBytes() - published);
   }
 
   /** This is no call of the application, so it has no number for {@code fail-calls}. */
