@@ -14,6 +14,7 @@ public final class Stall {
   private final LongSupplier nanos;
   private boolean isWaiting;
   private long sinceNanos;
+  private long seenSteps;
 
   public Stall(LongSupplier nanos) {
     this.nanos = nanos;
@@ -25,12 +26,17 @@ public final class Stall {
 
   /**
    * Returns whether every call for a minute has found work, without progress in between. The node
-   * asks for its warnings every few seconds.
+   * asks for its warnings every few seconds. Only a leader gets true, but a follower keeps the time
+   * too, so that an election does not begin the minute again.
+   *
+   * @param appliedSteps counts the steps of the work that this replica has applied. They are no
+   *     progress for a leader, which may be replaying its log
    */
-  public synchronized boolean hasLasted(boolean hasWork) {
+  public synchronized boolean hasLasted(boolean hasWork, boolean leads, long appliedSteps) {
     long now = nanos.getAsLong();
-    sinceNanos = isWaiting ? sinceNanos : now;
+    sinceNanos = isWaiting && (leads || appliedSteps == seenSteps) ? sinceNanos : now;
+    seenSteps = appliedSteps;
     isWaiting = hasWork;
-    return hasWork && now - sinceNanos >= PATIENCE_NANOS;
+    return leads && hasWork && now - sinceNanos >= PATIENCE_NANOS;
   }
 }

@@ -152,16 +152,10 @@ public final class Replica<S, C, R> implements AutoCloseable {
     Runner<S, C> runner = served.runner();
     Supplier<List<NodeWarning>> warnings =
         () -> {
-          Optional<NodeStatus> leader = asLeader.get();
-          List<String> due =
-              served
-                  .tables()
-                  .filter(it -> leader.isPresent())
-                  .map(it -> it.outboxes().withRows())
-                  .orElse(List.of());
+          List<String> due = served.tables().map(it -> it.outboxes().withRows()).orElse(List.of());
           return Stream.of(
                   runner.warnings().stream(),
-                  outboxes.warnings(leader, due).stream(),
+                  outboxes.warnings(asLeader.get(), due).stream(),
                   migrator.flatMap(Migrator::warning).stream())
               .flatMap(it -> it)
               .toList();

@@ -9,6 +9,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.replica.MigratedJobs.Delete;
 import io.github.multipaxos.replica.MigratedJobs.Fill;
 import io.github.multipaxos.replica.MigratedJobs.Job;
@@ -184,6 +185,21 @@ class MigrationFaultsTest {
 
       migrateOnce(cluster, 1);
       assertThat(stall(cluster, 1)).isEmpty();
+    }
+  }
+
+  @Test
+  void aNewLeaderWarnsAMinuteAfterTheLastStepOfItsPredecessor() {
+    try (var cluster = filled(MigratedJobs::new)) {
+      cluster.assertQuietFor(40, () -> stall(cluster, 2));
+      migrateOnce(cluster, 1);
+      cluster.assertQuietFor(30, () -> stall(cluster, 2));
+      var unused = cluster.node(1).transferLeadership(NodeId.of(2));
+      cluster.assertQuietFor(25, () -> stall(cluster, 2));
+
+      cluster.rest();
+
+      assertThat(stall(cluster, 2)).contains("'jobs'", "no step has ended for a minute");
     }
   }
 

@@ -11,6 +11,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.replica.outbox.Outbox;
 import io.github.multipaxos.replica.outbox.Outboxes;
 import io.github.multipaxos.replica.run.Transactions;
@@ -229,12 +230,12 @@ class OutboxTest {
     AtomicLong seconds = new AtomicLong();
     Outboxes outboxes = new Outboxes();
     Supplier<List<NodeWarning>> warnings =
-        () -> outboxes.warnings(Optional.empty(), List.of("State.mails"));
+        () -> outboxes.warnings(Optional.of(replica(1).node().status()), List.of("State.mails"));
     CompletableFuture<Outbox.Version<Integer>> read = new CompletableFuture<>();
     CompletableFuture<List<NodeWarning>> first = new CompletableFuture<>();
     var outbox =
         new Outbox<Integer>(
-            new Outbox.Source("State.mails", "mails", () -> 1, new HashSet<>()),
+            new Outbox.Source("State.mails", "mails", () -> 0, () -> 1, new HashSet<>()),
             new Outbox.Node<>(
                 () -> all,
                 () -> read,
@@ -326,7 +327,7 @@ class OutboxTest {
     Grant grant = new Term(new CompletableFuture<>());
 
     new Outbox<Integer>(
-            new Outbox.Source("State.mails", "mails", confirmedSlot::get, hashListeners),
+            new Outbox.Source("State.mails", "mails", () -> 0, confirmedSlot::get, hashListeners),
             new Outbox.Node<>(
                 () -> later.headMap(later.lastKey()),
                 reader,
@@ -465,6 +466,24 @@ class OutboxTest {
     }
   }
 
+  @Test
+  void aNewLeaderCountsTheTimeThatTheRowsHaveWaitedBeforeItsElection() {
+    try (var driven = new DrivenReplicas(5, () -> new Office(true, NEVER))) {
+      driven.rest();
+      List.of(3, 4, 5).forEach(id -> driven.process(id).holdStateMachine(true));
+      driven.propose(1, new Add(0, 3));
+      var unused = driven.<State>replica(2).deliver(State::mails, Sent::new, receiver);
+      Supplier<String> ofSecond =
+          () -> String.join("\n", driven.warnings(2, NodeWarning.DELIVERY_FAILED));
+      driven.assertQuietFor(70, ofSecond);
+
+      var unusedTransfer = driven.node(1).transferLeadership(NodeId.of(2));
+      driven.rest();
+
+      assertThat(ofSecond.get()).contains("State.mails keeps 3 rows");
+    }
+  }
+
   private void assertWarnsAfterAMinute(DrivenReplicas driven, String cause) {
     driven.assertQuietFor(59, () -> String.join("\n", warningsAboutMails(driven)));
     driven.rest();
@@ -487,7 +506,7 @@ class OutboxTest {
     Grant term = new Term(new CompletableFuture<>());
     var outbox =
         new Outbox<Integer>(
-            new Outbox.Source("State.mails", "mails", () -> 1, new HashSet<>()),
+            new Outbox.Source("State.mails", "mails", () -> 0, () -> 1, new HashSet<>()),
             new Outbox.Node<>(
                 () -> all,
                 () -> {
@@ -703,7 +722,7 @@ class OutboxTest {
         };
     var outbox =
         new Outbox<byte[]>(
-            new Outbox.Source("all", "all", () -> 1, new HashSet<>()),
+            new Outbox.Source("all", "all", () -> 0, () -> 1, new HashSet<>()),
             new Outbox.Node<>(
                 () -> all,
                 () -> CompletableFuture.completedFuture(new Outbox.Version<>(all, 1)),

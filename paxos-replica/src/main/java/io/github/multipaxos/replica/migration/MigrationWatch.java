@@ -96,6 +96,7 @@ public final class MigrationWatch {
   private final Deque<Sample> samples = new ArrayDeque<>();
   private @Nullable Seen last;
   private long rows;
+  private long steps;
   private long lastNanos;
   private long advancedNanos;
   private boolean isRunning;
@@ -132,6 +133,7 @@ public final class MigrationWatch {
     boolean isFirst = samples.isEmpty();
     last = seen;
     rows += seen.rows;
+    steps++;
     lastNanos = nanos();
     advancedNanos = seen.rows > 0 ? lastNanos : advancedNanos;
     if (isFirst || at.timeMillis() - samples.getLast().millis >= SAMPLE_MILLIS) {
@@ -151,6 +153,11 @@ public final class MigrationWatch {
     } else if (isFirst) {
       LOG.info("{} runs slot={}", name, at.slot());
     }
+  }
+
+  /** Returns how many steps this replica has applied. */
+  synchronized long steps() {
+    return steps;
   }
 
   /** Returns the last step that this replica has applied, if that belongs to a migration. */

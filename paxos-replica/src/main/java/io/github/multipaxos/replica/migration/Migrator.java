@@ -233,7 +233,7 @@ public final class Migrator implements SteppedTask {
     }
     int version = node.commandVersion();
     Optional<MigrationName> due = migrations.due(version);
-    boolean isLate = stall.hasLasted(due.isPresent() && status.role() == Role.LEADER);
+    boolean isLate = stall.hasLasted(due.isPresent(), status.role() == Role.LEADER, watch.steps());
     String known = obstacle;
     String why = known == null && watch.lacksRoom() ? FULL : known;
     return due.flatMap(

@@ -55,12 +55,14 @@ public final class Outbox<V> implements SteppedTask {
   /**
    * What the state machine knows about the table.
    *
+   * @param removals counts the removals of delivered rows that this replica has applied
    * @param confirmedSlot the last slot at which a majority of the replicas had the same state
    * @param hashListeners are called with each slot that will be compared, while its state is live
    */
   public record Source(
       String name,
       String storedName,
+      LongSupplier removals,
       LongSupplier confirmedSlot,
       Set<LongConsumer> hashListeners) {}
 
@@ -353,11 +355,11 @@ public final class Outbox<V> implements SteppedTask {
   /**
    * Returns why rows wait. Called by any thread.
    *
-   * @param isDue whether this replica leads, and the table has rows or may have some in the log
+   * @param hasRows whether the table has rows, or may have some in the log
    */
-  Optional<NodeWarning> warning(boolean isDue) {
+  Optional<NodeWarning> warning(boolean hasRows, boolean leads) {
     Wait current = call;
-    boolean isLate = stall.hasLasted(isDue);
+    boolean isLate = stall.hasLasted(hasRows, leads, source.removals.getAsLong());
     // Rows wait before the call begins, so a call that took most of their minute is the cause.
     long patience = isLate ? HANGS_AFTER.toNanos() / 2 : HANGS_AFTER.toNanos();
     String why =

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica.outbox;
 import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,10 +15,13 @@ public final class OutboxTables<S> {
 
   private final Schema<S> schema;
   private final Store<S> store;
+  private final Map<String, Long> removals;
   private final AtomicLong confirmedSlot = new AtomicLong();
   private final Set<LongConsumer> hashListeners = new CopyOnWriteArraySet<>();
 
-  public OutboxTables(Schema<S> schema, Store<S> store) {
+  /** Takes the numbers of the applied removals, by the stored names of their tables. */
+  public OutboxTables(Schema<S> schema, Store<S> store, Map<String, Long> removals) {
+    this.removals = removals;
     this.schema = schema;
     this.store = store;
   }
@@ -30,8 +34,9 @@ public final class OutboxTables<S> {
       throw new IllegalArgumentException(
           place + " is no outbox; call declareOutbox(…) in the constructor of the state machine");
     }
+    String name = store.nameOf(table).orElseThrow();
     return new Outbox.Source(
-        place, store.nameOf(table).orElseThrow(), confirmedSlot::get, hashListeners);
+        place, name, () -> removals.getOrDefault(name, 0L), confirmedSlot::get, hashListeners);
   }
 
   @SuppressWarnings("ReferenceEquality") // empty components are equal

@@ -33,7 +33,7 @@ public final class Outboxes {
    * Returns why rows wait.
    *
    * @param leader the status of this replica, if it leads
-   * @param due the outboxes whose rows this replica should be delivering
+   * @param due the outboxes that have rows
    */
   public List<NodeWarning> warnings(Optional<NodeStatus> leader, List<String> due) {
     // The rest of the log may add rows, and its old removals are no progress.
@@ -43,8 +43,14 @@ public final class Outboxes {
             .isPresent();
     return Stream.concat(
             byName.values().stream()
-                .flatMap(it -> it.warning(isBehind || due.contains(it.name())).stream()),
-            due.stream().filter(it -> !byName.containsKey(it)).map(Outboxes::withoutConsumer))
+                .flatMap(
+                    it ->
+                        it
+                            .warning(isBehind || due.contains(it.name()), leader.isPresent())
+                            .stream()),
+            due.stream()
+                .filter(it -> leader.isPresent() && !byName.containsKey(it))
+                .map(Outboxes::withoutConsumer))
         .toList();
   }
 

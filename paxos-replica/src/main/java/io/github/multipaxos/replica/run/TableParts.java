@@ -40,7 +40,9 @@ public final class TableParts<S, C> {
     transactions = Transactions.of(machine);
     queries = new TableQueries<>(transactions, types.results(), timed);
     runner = new TableRunner<>(machine, types, queries, timed);
-    outboxes = new OutboxTables<>(Objects.requireNonNull(types.tables()), transactions.store());
+    outboxes =
+        new OutboxTables<>(
+            Objects.requireNonNull(types.tables()), transactions.store(), transactions.removals);
     all =
         List.of(
             runner,

@@ -25,7 +25,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -65,6 +67,9 @@ public final class Transactions<S> {
       content.writeTo(out);
     }
   }
+
+  /** How many removals each outbox has had in this process. Read by any thread. */
+  final Map<String, Long> removals = new ConcurrentHashMap<>();
 
   private final TableMachine<S, ?, ?> machine;
   private final Schema<S> schema;
@@ -301,6 +306,7 @@ public final class Transactions<S> {
       store.begin(/* mayWrite= */ true);
       outbox.headMap(removal.lastKey(), true).clear();
       store.commit();
+      removals.merge(removal.table(), 1L, Long::sum);
     }
   }
 
