@@ -3,16 +3,21 @@ package io.github.multipaxos.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs that a timer continues, whose steps turn from cheap to costly (rule BD12). */
 class TimerJobsTest {
@@ -141,18 +146,30 @@ class TimerJobsTest {
     assertThat(steps.values().stream().mapToInt(it -> it).sum()).isEqualTo(COSTLY_STEPS);
   }
 
-  /** If a handler has hung in a trial, only a logged call can be failed by an operator. */
-  @Test
-  void aRestartedLeaderGoesOnWithoutTrialsInSmallTurns() {
-    try (var cluster = new DrivenReplicas(1, () -> new Export(slot -> {}, nanos -> {}))) {
-      cluster.propose(1, new Job("export", 300, COSTLY_STEPS, Cost.TIME));
-      cluster.kill(1);
-      cluster.driver.advance(Duration.ofSeconds(1));
+  /** Only a logged call can be failed by an operator, and only a real thread can hang. */
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(ints = {0, 500})
+  void aStepThatHangsInATrialGetsALoggedCallThatTheOthersName(int cheapSteps) {
+    Semaphore end = new Semaphore(0);
+    LongConsumer hang = slot -> end.acquireUninterruptibly();
+    try (var cluster = new Replicas(3, id -> new Export(hang, nanos -> {}))) {
+      try {
+        cluster.propose(new Job("export", 20 + cheapSteps, 1, Cost.TIME));
 
-      cluster.start(1, () -> new Export(slot -> steps.merge(slot, 1, Integer::sum), nanos -> {}));
-      cluster.rest();
+        cluster.restUntil(() -> !hangsOn(cluster, 2).isEmpty() && !hangsOn(cluster, 3).isEmpty());
 
-      assertThatAllStepsHaveRun(2 + 32);
+        assertThat(hangsOn(cluster, 2)).contains("State.timers", "fail-calls=");
+      } finally {
+        end.release(Integer.MAX_VALUE);
+      }
     }
+  }
+
+  private static String hangsOn(Replicas cluster, int id) {
+    return cluster.node(id).details().warnings().stream()
+        .filter(it -> it.code().equals(NodeWarning.COMMAND_HANGS))
+        .map(NodeWarning::message)
+        .collect(Collectors.joining());
   }
 }

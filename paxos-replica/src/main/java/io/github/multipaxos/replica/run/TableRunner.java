@@ -111,7 +111,6 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   public void attach(Calls calls, Capacity capacity) {
     this.capacity = capacity;
     transactions.warnings().useClock(capacity::wallMillis);
-    timerTurns.proposals().setStart(capacity.wallMillis());
     queries.use(calls.queries());
     transactions.calls().attach(calls, interruptsRequests);
     if (machine.service().requests() instanceof CommandCodec typed) {

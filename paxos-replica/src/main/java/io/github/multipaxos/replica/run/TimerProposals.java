@@ -16,12 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimerProposals {
 
-  /**
-   * In so many turns, timers that were due before the process started get no trial. If a handler
-   * has hung in a trial, a restart thus leads to a logged call, which an operator can fail.
-   */
-  private static final int FIRST_UNTRIED_TURNS = 100;
-
   /** Sessions and keys expire only in requests, so a long rest has empty turns at this distance. */
   private static final long LONGEST_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -30,13 +24,10 @@ final class TimerProposals {
   private final TimerTrial trials;
   private volatile @Nullable PaxosNode<?, ?> node;
   private volatile @Nullable CompletableFuture<TimerTrial.Result> trial;
-  private volatile long startMillis;
   private volatile long backlogMillis = Timers.NONE;
 
-  /** How many timers the last request has left without advancing, and when such jobs began. */
+  /** How many timers the last request has left without advancing. */
   private volatile int jobs;
-
-  private volatile long jobsMillis = Timers.NONE;
 
   /** The steps of jobs that commands may have fired since the trial, at two for each job. */
   private volatile int overtaken;
@@ -46,7 +37,7 @@ final class TimerProposals {
   private volatile long pausedUntilNanos;
   private volatile long turnNanos;
   private volatile boolean hasProposed;
-  private long proposed;
+  private boolean isFirst = true;
 
   TimerProposals(TimerPace pace, TimerGrowth growth, TimerTrial trials) {
     this.pace = pace;
@@ -54,28 +45,22 @@ final class TimerProposals {
     this.trials = trials;
   }
 
-  /** Takes the wall time at which the replica has started. */
-  void setStart(long millis) {
-    startMillis = millis;
-  }
-
   void tryOn(PaxosNode<?, ?> node) {
     this.node = node;
   }
 
   /**
-   * Called after a request has fired timers, the first of which was due at {@code firstMillis}.
+   * Called after a request has fired timers.
    *
    * @param backlogMillis the first deadline that it has left due, or {@link Timers#NONE}
    * @param pausedUntilNanos the time before which full tables allow no further timer
    */
   void afterTimers(
-      boolean isTurn, long firstMillis, int jobs, long backlogMillis, long pausedUntilNanos) {
+      boolean isTurn, int jobs, long backlogMillis, long pausedUntilNanos) {
     if (isTurn || jobs == 0) {
       trial = null;
     }
     this.jobs = jobs;
-    this.jobsMillis = jobs == 0 ? Timers.NONE : Math.min(jobsMillis, firstMillis);
     this.backlogMillis = backlogMillis;
     this.pausedUntilNanos = pausedUntilNanos;
     int before = overtaken;
@@ -87,7 +72,7 @@ final class TimerProposals {
     this.countsJobs = countsJobs;
     this.needsHold = needsHold;
     if (!hasWork) {
-      afterTimers(/* isTurn= */ true, Timers.NONE, 0, Timers.NONE, pausedUntilNanos);
+      afterTimers(/* isTurn= */ true, 0, Timers.NONE, pausedUntilNanos);
     }
     if (hasProposed && trial == null) {
       hasProposed = false;
@@ -99,14 +84,18 @@ final class TimerProposals {
   Optional<TimerTurn> next(long nowNanos) {
     boolean isPaused = growth.isSlowing() && nowNanos - pausedUntilNanos < 0;
     CompletableFuture<TimerTrial.Result> tried = isPaused ? null : trial();
+    if (tried != null && !tried.isDone()) {
+      // Only a logged call is named by a warning, and can be failed by an operator.
+      trials.throughHangingCall(nowNanos).ifPresent(tried::complete);
+    }
     boolean isTrying = tried != null && !tried.isDone();
-    boolean isOverdue = proposed == 0 || nowNanos - turnNanos >= LONGEST_GAP_NANOS;
+    boolean isOverdue = isFirst || nowNanos - turnNanos >= LONGEST_GAP_NANOS;
     boolean mayFire = !isPaused && !isTrying && !pace.isResting(nowNanos);
     if (!mayFire && !needsHold && (isTrying || !isOverdue)) {
       return Optional.empty();
     }
     TimerTurn turn = mayFire ? fitting(tried) : new TimerTurn(0, 0, /* holdsBack= */ true);
-    proposed++;
+    isFirst = false;
     turnNanos = nowNanos;
     hasProposed = true;
     return Optional.of(turn);
@@ -115,8 +104,7 @@ final class TimerProposals {
   private TimerTurn fitting(@Nullable CompletableFuture<TimerTrial.Result> tried) {
     int untried = Math.min(pace.timers(), TimerTurns.UNTRIED_TIMERS);
     if (tried == null || tried.isCompletedExceptionally()) {
-      boolean repeats = backlogMillis == Timers.NONE && wantsTrial() && mayHaveHung();
-      return turn(repeats && countsJobs ? jobs : untried, repeats ? untried : 0);
+      return turn(untried, 0);
     }
     TimerTrial.Result reached = tried.join();
     int repeats = Math.max(0, reached.repeats() - overtaken);
@@ -134,15 +122,11 @@ final class TimerProposals {
     return backlogMillis != Timers.NONE ? pace.gainsByTrial() : jobs > 0 && pace.timers() > jobs;
   }
 
-  private boolean mayHaveHung() {
-    return Math.min(backlogMillis, jobsMillis) < startMillis && proposed < FIRST_UNTRIED_TURNS;
-  }
-
   /** Returns the trial of the next turn, and begins it if necessary; null if the turn has none. */
   private @Nullable CompletableFuture<TimerTrial.Result> trial() {
     PaxosNode<?, ?> reader = node;
     CompletableFuture<TimerTrial.Result> running = trial;
-    if (reader == null || !wantsTrial() || mayHaveHung()) {
+    if (reader == null || !wantsTrial()) {
       return null;
     } else if (running == null) {
       running = reader.read(Consistency.LOCAL, this::measure);

@@ -3,6 +3,8 @@ package io.github.multipaxos.replica.run;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.replica.run.TimerFiring.Allowance;
 import io.github.multipaxos.table.store.Store;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,12 +16,18 @@ final class TimerTrial {
   /** What a trial has reached, and whether the budget has ended it. Jobs share the repeats. */
   record Result(int due, int repeats, int jobs, boolean isSpent, long nanos) {}
 
+  /** A call that exceeds the budget by this time may never return. */
+  private static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
   private final Transactions<?> transactions;
   private final LongSupplier clock;
   private final TimerFiring firing;
   private LongSupplier bytes = () -> 0;
   private long endNanos;
   private boolean isSpent;
+
+  /** Each call sets this anew, which shows the counters to other threads. */
+  private volatile boolean isCalling;
 
   TimerTrial(Transactions<?> transactions, LongSupplier clock) {
     this.transactions = transactions;
@@ -36,9 +44,24 @@ final class TimerTrial {
       var unused = transactions.calls().tryOut(() -> run(most, budgetNanos, at));
     } catch (OutOfMemoryError e) {
       isSpent = true; // The trial is undone, and the timers before this one fit.
+    } finally {
+      isCalling = false;
     }
     int due = firing.fired() - firing.repeated();
     return new Result(due, firing.repeated(), firing.jobs(), isSpent, clock.getAsLong() - began);
+  }
+
+  /**
+   * Returns a result that includes the present call, if that may never return. The trial would end
+   * with that call in any case. Called by any thread.
+   */
+  Optional<Result> throughHangingCall(long nowNanos) {
+    if (!isCalling || nowNanos - endNanos < HANGING_NANOS) {
+      return Optional.empty();
+    }
+    int repeats = firing.jobs() > 0 ? firing.fired() + 1 : 0;
+    int due = firing.fired() - firing.repeated() + 1;
+    return Optional.of(new Result(due, repeats, firing.jobs(), /* isSpent= */ true, 0));
   }
 
   private void run(int most, long budgetNanos, Moment at) {
@@ -50,6 +73,7 @@ final class TimerTrial {
   }
 
   private boolean fire(Store.Timer timer, Moment at) {
+    isCalling = true;
     boolean mayRepeat = transactions.tryTimer(timer, at);
     isSpent = clock.getAsLong() - endNanos >= 0 || bytes.getAsLong() >= TimerPace.TURN_BYTES;
     firing.allow(isSpent ? Allowance.NOTHING : firing.allowance());

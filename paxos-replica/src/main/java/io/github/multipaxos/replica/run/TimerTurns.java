@@ -127,7 +127,7 @@ final class TimerTurns implements TimerTurn.Taker {
       }
       long backlogMillis = firing.hasLeftTimers() ? work.nextMillis() : Timers.NONE;
       proposals.afterTimers(
-          turn != null, firstMillis, firing.jobs(), backlogMillis, ended + pauseNanos);
+          turn != null, firing.jobs(), backlogMillis, ended + pauseNanos);
     }
   }
 
