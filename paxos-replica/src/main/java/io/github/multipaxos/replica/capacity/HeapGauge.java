@@ -59,14 +59,8 @@ public final class HeapGauge {
   private final Heap heap;
   private volatile boolean isFull;
   private long limit;
-  private long collections = -1;
+  private long collections;
   private long tablesAtCollection;
-
-  /** The least size that the tables have had. So much of them is restored, and shares nothing. */
-  private long leastTables = Long.MAX_VALUE;
-
-  /** What the heap has held beside the tables in every report, and so will after a restart. */
-  private long base = Long.MAX_VALUE;
 
   HeapGauge(Heap heap) {
     this.heap = heap;
@@ -83,7 +77,6 @@ public final class HeapGauge {
 
   /** Returns the limit that all tables of the process have reached, or 0 if they have room. */
   synchronized long reachedLimit(long tables) {
-    noteReport(tables);
     long blameless = heap.maxBytes() * BLAMELESS_PERCENT / 100;
     // Small tables may double, so that garbage does not stop them at their first report.
     limit = Math.max(blameless, tables < blameless ? 2 * tables : reportedLimit(tables));
@@ -100,22 +93,17 @@ public final class HeapGauge {
     return Math.max(atLeast, Math.min(limit, atMost));
   }
 
-  private void noteReport(long tables) {
-    leastTables = Math.min(leastTables, tables);
+  /**
+   * Returns the last report, corrected by the rows that were added or removed since. A restore
+   * needs the whole estimate, even if the collector lets rows share their texts until then.
+   */
+  private long occupiedBytes(long tables) {
     long count = heap.collections();
     if (count != collections) {
       collections = count;
       tablesAtCollection = tables;
-      base = Math.min(base, Math.max(0, heap.survivingBytes() - leastTables));
     }
-  }
-
-  /**
-   * Returns the last report, corrected by the rows that were added or removed since, or what a
-   * restart needs if that is more. The collector may let rows share their texts until then.
-   */
-  private long occupiedBytes(long tables) {
     long rest = Math.max(0, heap.survivingBytes() - tablesAtCollection);
-    return Math.max(tables + base, Math.min(heap.usedBytes(), tables + rest));
+    return Math.max(tables, Math.min(heap.usedBytes(), tables + rest));
   }
 }

@@ -117,23 +117,20 @@ class HeapRoomTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.5, 0.9})
-  void rowsThatShareLeaveRoomForTheirRestoreBesideTheApplication(double bytesPerEstimatedByte) {
+  void rowsThatShareLeaveRoomForTheirRestore(double bytesPerEstimatedByte) {
     heap.bytesPerEstimatedByte = bytesPerEstimatedByte;
-    heap.application = 300;
 
-    assertThat(main.fill()).isBetween(550L, 551L);
+    assertThat(main.fill()).isBetween(850L, 851L);
   }
 
   @Test
-  void remembersTheApplicationWhenRowsThatShareReplaceRestoredOnes() {
-    heap.application = 300;
-    main.isFullAt(500);
-    main.isFullAt(100);
-    heap.oldGarbage = 0;
-    heap.bytesPerEstimatedByte = 0.5;
-    heap.application = 350;
+  void theTablesGetTheRoomThatTheApplicationHasFreed() {
+    heap.application = 450;
+    assertThat(main.fill()).isLessThan(450);
+    heap.application = 0;
+    heap.collect();
 
-    assertThat(main.fill()).isEqualTo(550);
+    assertThat(main.fill()).isGreaterThanOrEqualTo(839);
   }
 
   @Test
