@@ -194,10 +194,17 @@ public final class PooledQuery<T> {
         Serial.DIRECT,
         work -> keep(work, /* isFirstInLine= */ true),
         failure -> {
-          if (!hasBegun) {
+          if (!hasBegun && !waitsOnAfter(failure)) {
             fail(failure);
           }
         });
+  }
+
+  /** An overload ends no query that has been admitted. It keeps no version until its next read. */
+  private synchronized boolean waitsOnAfter(Throwable failure) {
+    version = null;
+    isReading = false;
+    return failure instanceof RejectedException it && it.reason() == RejectionReason.OVERLOADED;
   }
 
   private void run() {

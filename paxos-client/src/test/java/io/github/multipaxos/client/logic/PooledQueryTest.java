@@ -128,6 +128,20 @@ class PooledQueryTest implements PooledQuery.Source {
   }
 
   @Test
+  void readsAgainIfAnOverloadRejectsItsRepeatedRead() {
+    answer(0, 7);
+    clock.advance(200);
+    reads.get(1).work.completeExceptionally(new RejectedException(RejectionReason.OVERLOADED, ""));
+    freeTheThread();
+
+    clock.advance(200);
+    answer(2, 9);
+    freeTheThread();
+
+    assertThat(result).isCompletedWithValue(new Answer<>("found", 9));
+  }
+
+  @Test
   void endsAtItsTimeoutWhichBeginsBeforeItsFirstRead() {
     clock.advance(50);
     answer(0, 7);
