@@ -42,6 +42,10 @@ class ClockBehindTest {
       assertThat(Operator.paxos(hosts, 0, report.replace(" --group main", "")))
           .contains("nothing was written");
       assertThat(Operator.paxos(hosts, 0, write + " --trust-clock")).contains("shop-2");
+      if (report.startsWith("restore")) { // The new directory has a snapshot, and no command.
+        String again = "recover /new --all --in-place --accept-data-loss --host 1 --cluster shop-3";
+        assertThat(Operator.paxos(hosts, 66, again)).contains("the data was written at 2123-");
+      }
     }
   }
 }

@@ -10,6 +10,9 @@ import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -251,6 +254,15 @@ public final class SurvivingHistory {
 
   private static long commandsIn(Decree decree) {
     return decree instanceof CommandBatch batch ? batch.commands().size() : 0;
+  }
+
+  /** Returns the latest time that any survivor has seen. */
+  public Instant written() throws IOException {
+    List<Instant> times = new ArrayList<>();
+    for (Survivor it : survivors()) {
+      times.add(it.written());
+    }
+    return Collections.max(times);
   }
 
   List<Survivor> survivors() {

@@ -23,6 +23,7 @@ import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.node.state.BackupContent;
 import io.github.multipaxos.node.state.SnapshotPreamble;
 import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
@@ -204,9 +205,14 @@ public final class Survivor implements LogVisitor {
     }
   }
 
-  /** Returns what a quorum of clocks showed at the log's last command; 1970 if it has none. */
-  public Instant written() {
-    return Instant.ofEpochMilli(writtenMillis);
+  /** Returns the time of the log's last command, or else that of the snapshot, or else 1970. */
+  Instant written() throws IOException {
+    if (writtenMillis > 0 || snapshot == null || isLegacy) {
+      return Instant.ofEpochMilli(writtenMillis);
+    }
+    try (InputStream content = openSnapshot()) {
+      return Instant.ofEpochMilli(BackupContent.readFrom(content).timeMillis());
+    }
   }
 
   @Override

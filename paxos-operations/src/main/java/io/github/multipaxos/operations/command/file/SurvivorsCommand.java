@@ -169,7 +169,7 @@ abstract class SurvivorsCommand implements Callable<Integer> {
       json.printText(out, report.text());
       judged = judged == null || judged.isQuorum() ? history : judged;
       if (destination != null) {
-        clock.check(history.base().written());
+        clock.check(history.written());
       }
       if (hosts.isAll()) {
         history.requireAnythingKept();
