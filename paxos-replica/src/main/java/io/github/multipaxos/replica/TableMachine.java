@@ -271,8 +271,8 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * Says what happens when a timer is due. The constructor must call this once for each {@link
    * Deadlines} of the state, as in {@code onDue(State::holds, this::release)}.
    *
-   * <p>Up to 1,000 due timers fire before each request, in the order of their deadlines. The rest
-   * fire with the next requests, so a command may still find a timer whose deadline has passed.
+   * <p>Timers fire in the order of their deadlines. Many of them take turns with the commands, as
+   * {@link Deadlines} describes, so a command may still find a timer whose deadline has passed.
    *
    * @param handler gets the key of a timer that has just been removed. Each call is a transaction,
    *     and must be as deterministic as {@code apply}. If it throws, the timer is parked, unless it
@@ -343,7 +343,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * between its steps, and must write the new form of a row exactly where {@link Table#hasMigrated}
    * is true. {@link TestCluster#finishMigrations(Runnable)} tests that.
    *
-   * <p>The leader proposes steps of about 10 ms, rests equally long after each, and waits while a
+   * <p>The leader proposes steps of about 5 ms, rests after each, and waits while a
    * voter lags. A restart or a new leader continues after the last step. Migrations run one after
    * the other, in the order of their versions and then of their declarations.
    *

@@ -169,7 +169,7 @@ public final class TableWarnings {
               NodeWarning.TIMERS_OVERDUE,
               "for "
                   + OVERDUE_SECONDS
-                  + " seconds, more timers have been due than a request may fire, so timers are late."
+                  + " seconds, each request has left timers due, so timers are late."
                   + " Unless a backlog is draining, look for handlers that"
                   + " schedule each other without a pause, or that add to full tables"));
     }

@@ -11,6 +11,7 @@ import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.bounds.BoundedCalls;
 import io.github.multipaxos.replica.capacity.TableWarnings;
 import io.github.multipaxos.replica.migration.Migrations;
+import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.table.Deadlines;
@@ -364,7 +365,9 @@ public final class Transactions<S> {
   private void putOff(Store.Timer timer, Throwable failure, Moment at) {
     long retryMillis = retryMillis(failure, at);
     if (retryMillis == Timers.NONE) {
-      report(handlerOf(timer.deadlines()).description, ". The timer is parked", failure, at);
+      Handler handler = handlerOf(timer.deadlines());
+      String key = ValueText.quote(handler.part.shown(timer.key()));
+      report(handler.description, ". The timer is parked, and has the key " + key, failure, at);
     }
     move(timer, retryMillis);
   }
