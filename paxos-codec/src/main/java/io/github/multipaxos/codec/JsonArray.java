@@ -79,11 +79,8 @@ record JsonArray(
   @Override
   public Object write(Object value, JsonPath path) {
     Object elements = value instanceof Collection<?> all ? all.toArray() : value;
-    List<@Nullable Object> array = new ArrayList<>();
-    for (int i = 0; i < Array.getLength(elements); i++) {
-      array.add(element.write(Array.get(elements, i), path.index(i)));
-    }
-    return array;
+    return path.array(
+        Array.getLength(elements), i -> element.write(Array.get(elements, i), path.index(i)));
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +37,15 @@ record JsonMap(MapType type, JsonSlot key, JsonSlot value) implements JsonShape 
     if (object != null) {
       return object;
     }
-    List<Object> entries = new ArrayList<>();
-    for (Map.Entry<?, ?> each : map.entrySet()) {
-      JsonPath at = path.index(entries.size());
-      Map<String, @Nullable Object> entry = new LinkedHashMap<>();
-      entry.put(KEY, key.write(each.getKey(), at.field(KEY)));
-      entry.put(VALUE, value.write(each.getValue(), at.field(VALUE)));
-      entries.add(entry);
-    }
-    return entries;
+    List<Map.Entry<?, ?>> entries = new ArrayList<>(map.entrySet());
+    return path.array(entries.size(), i -> writeEntry(entries.get(i), path.index(i)));
+  }
+
+  private Object writeEntry(Map.Entry<?, ?> live, JsonPath at) {
+    Map<String, @Nullable Object> entry = new LinkedHashMap<>();
+    entry.put(KEY, key.write(live.getKey(), at.field(KEY)));
+    entry.put(VALUE, value.write(live.getValue(), at.field(VALUE)));
+    return entry;
   }
 
   /** Returns null if an object would lose an entry: a key is null, or two have one name. */
@@ -55,7 +56,10 @@ record JsonMap(MapType type, JsonSlot key, JsonSlot value) implements JsonShape 
       if (tree == null || object.containsKey(tree.toString())) {
         return null;
       }
-      object.put(tree.toString(), value.write(each.getValue(), path.key(tree.toString())));
+      String name = tree.toString();
+      Object live = each.getValue();
+      Supplier<@Nullable Object> part = () -> value.write(live, path.key(name));
+      object.put(name, path.isLazy ? part : part.get());
     }
     return object;
   }

@@ -3,13 +3,16 @@ package io.github.multipaxos.codec;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A place in a tree of plain JSON. Makes the refusals, which name it and quote no value. */
 final class JsonPath {
 
-  static final JsonPath ROOT = new JsonPath(null, "", 0, null);
+  static final JsonPath ROOT = new JsonPath(null, "", null, false);
+  static final JsonPath LAZY_ROOT = new JsonPath(null, "", null, true);
 
   /** A map with its entries takes two levels for one of the codec. */
   private static final int MAX_DEPTH = 2 * CborCodec.MAX_DEPTH + 2;
@@ -24,17 +27,20 @@ final class JsonPath {
   private final Object step;
   private final int depth;
   private final @Nullable LongConsumer meter;
+  final boolean isLazy;
 
-  private JsonPath(@Nullable JsonPath outer, Object step, int depth, @Nullable LongConsumer meter) {
+  private JsonPath(
+      @Nullable JsonPath outer, Object step, @Nullable LongConsumer meter, boolean isLazy) {
+    this.isLazy = isLazy;
     this.meter = meter;
     this.outer = outer;
     this.step = step;
-    this.depth = depth;
+    this.depth = outer == null ? 0 : outer.depth + 1;
   }
 
   /** Returns a root that tells a meter the size of each part that is written. */
   static JsonPath measuredBy(LongConsumer meter) {
-    return new JsonPath(null, "", 0, meter);
+    return new JsonPath(null, "", meter, false);
   }
 
   /** Tells the meter about the value here and its name, but not about the values within it. */
@@ -42,6 +48,13 @@ final class JsonPath {
     if (meter != null) {
       meter.accept(PlainValues.sizeOf(tree) + (step instanceof String name ? name.length() : 0));
     }
+  }
+
+  /** Returns the array here. Below a lazy root, an element is made each time that it is read. */
+  Iterable<@Nullable Object> array(int length, IntFunction<@Nullable Object> element) {
+    return isLazy
+        ? () -> IntStream.range(0, length).mapToObj(element).iterator()
+        : IntStream.range(0, length).mapToObj(element).toList();
   }
 
   JsonPath field(String name) {
@@ -60,7 +73,7 @@ final class JsonPath {
     if (depth >= MAX_DEPTH) {
       throw ROOT.refusal("the value is nested too deeply, or contains itself; make it flatter");
     }
-    return new JsonPath(this, next, depth + 1, meter);
+    return new JsonPath(this, next, meter, isLazy);
   }
 
   IllegalArgumentException refusal(String problem) {

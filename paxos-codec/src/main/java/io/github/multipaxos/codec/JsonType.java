@@ -27,12 +27,19 @@ record JsonType(JsonSlot slot, @Nullable OptionalKind optional) implements Plain
 
   @Override
   public @Nullable Object toPlain(@Nullable Object value) {
+    return write(value, JsonPath.ROOT);
+  }
+
+  @Override
+  public @Nullable Object toLazyPlain(@Nullable Object value) {
+    return write(value, JsonPath.LAZY_ROOT);
+  }
+
+  private @Nullable Object write(@Nullable Object value, JsonPath root) {
     if (optional == null || value == null) {
-      return slot.write(value, JsonPath.ROOT);
+      return slot.write(value, root);
     }
-    return value.equals(optional.empty())
-        ? null
-        : slot.write(optional.unwrap(value), JsonPath.ROOT);
+    return value.equals(optional.empty()) ? null : slot.write(optional.unwrap(value), root);
   }
 
   @Override

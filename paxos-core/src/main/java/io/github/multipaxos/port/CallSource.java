@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -58,15 +59,20 @@ public abstract class CallSource {
     @Nullable Object example();
 
     /**
-     * Sends a plain request, and returns its plain result. Never throws, and never blocks. The
+     * Sends a plain request, and returns its result as JSON. Never throws, and never blocks. The
      * result of a query comes on the thread that has run it, so that no further one is made
      * meanwhile.
      *
      * @param reserve gets the encoded size of the result at once, and throws if it has no room
      * @param threads complete a command, since the thread that applies must not wait for that
+     * @param json writes the plain result, which is converted only as it is read
      */
-    CompletableFuture<@Nullable Object> call(
-        @Nullable Object request, Headers headers, IntConsumer reserve, Executor threads);
+    CompletableFuture<String> call(
+        @Nullable Object request,
+        Headers headers,
+        IntConsumer reserve,
+        Executor threads,
+        Function<@Nullable Object, String> json);
   }
 
   /**

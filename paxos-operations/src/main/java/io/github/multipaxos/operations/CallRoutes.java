@@ -198,10 +198,15 @@ final class CallRoutes {
       throw new Refusal(CallProblems.CLOSED);
     }
     var unused =
-        type.call(request, headers, bytes -> reserve(exchange, type, bytes), threads.workers)
+        type.call(
+                request,
+                headers,
+                bytes -> reserve(exchange, type, bytes),
+                threads.workers,
+                PlainJson::write)
             .thenAccept(
-                result -> {
-                  var answer = new HttpAnswer(200, HttpAnswer.JSON, PlainJson.write(result) + "\n");
+                json -> {
+                  var answer = new HttpAnswer(200, HttpAnswer.JSON, json + "\n");
                   reserve(exchange, type, answer.body().length);
                   log.note(source.group(), type.name(), 200, exchange.client());
                   exchange.send(answer);

@@ -2,8 +2,11 @@ package io.github.multipaxos.operations;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.operations.json.PlainJson;
 import io.github.multipaxos.port.CallSource;
 import io.github.multipaxos.port.RowSource;
 import io.github.multipaxos.replica.Replica;
@@ -11,6 +14,7 @@ import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -29,6 +33,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +75,27 @@ class LargeAnswersTest {
     @Override
     public Text readFrom(State state, Moment at) {
       return new Text("x".repeat(length));
+    }
+  }
+
+  /** Calls {@link #onRead} when it is encoded or converted. */
+  record Row(int id) {
+    static volatile Runnable onRead = () -> {};
+
+    @Override
+    public int id() {
+      onRead.run();
+      return id;
+    }
+  }
+
+  record Rows(List<Row> list, Map<Integer, Row> byId, Map<Row, Row> byRow) {}
+
+  record Collect() implements Request, Command<Texts, Rows> {
+    @Override
+    public Rows applyTo(Texts machine, Moment at) {
+      Row row = new Row(1);
+      return new Rows(List.of(row, new Row(2)), Map.of(1, row), Map.of(row, row));
     }
   }
 
@@ -119,6 +145,7 @@ class LargeAnswersTest {
     for (Socket client : clients) {
       client.close();
     }
+    Row.onRead = () -> {};
     port.close();
     replica.close();
   }
@@ -202,10 +229,64 @@ class LargeAnswersTest {
     var headers = new CallSource.Headers(null, Duration.ZERO, null, null);
     CompletableFuture<Integer> charged = new CompletableFuture<>();
 
-    var result = write.call(Map.of("length", (long) LARGE), headers, charged::complete, task -> {});
+    var result =
+        write.call(
+            Map.of("length", (long) LARGE),
+            headers,
+            charged::complete,
+            task -> {},
+            PlainJson::write);
 
     assertThat(charged.join()).isGreaterThan(LARGE);
     assertThat(result).isNotDone();
+  }
+
+  /** Converts the result on this thread, without a context class loader. */
+  private CompletableFuture<String> collect(Runnable onRead, Function<Object, String> json) {
+    var collect = CallSource.of(replica.node()).orElseThrow().requests().get("Collect");
+    var headers = new CallSource.Headers(null, Duration.ZERO, null, null);
+    CompletableFuture<Runnable> conversion = new CompletableFuture<>();
+    var result = collect.call(Map.of(), headers, bytes -> {}, conversion::complete, json);
+    Runnable task = conversion.join();
+    Row.onRead = onRead;
+    Daemons.runWith(null, task);
+    return result;
+  }
+
+  @Test
+  void convertsEachRowOnlyWhenItIsWrittenAndWithTheLoaderOfTheRequest() {
+    List<ClassLoader> reads = new ArrayList<>();
+    List<ClassLoader> readsBeforeWriting = new ArrayList<>();
+
+    var json =
+        collect(
+            () -> reads.add(Thread.currentThread().getContextClassLoader()),
+            tree -> {
+              readsBeforeWriting.addAll(reads);
+              return PlainJson.write(tree);
+            });
+
+    assertThat(json.join().replace('"', '\''))
+        .isEqualTo(
+            "{'list':[{'id':1},{'id':2}],'byId':{'1':{'id':1}},"
+                + "'byRow':[{'key':{'id':1},'value':{'id':1}}]}");
+    assertThat(readsBeforeWriting).isEmpty();
+    assertThat(reads).hasSize(5).containsOnly(Collect.class.getClassLoader());
+  }
+
+  @Test
+  void quotesNothingOfARowThatCannotBeConverted() {
+    Runnable failing =
+        () -> {
+          throw new IllegalStateException("secret");
+        };
+
+    assertThatThrownBy(collect(failing, PlainJson::write)::join)
+        .cause()
+        .hasNoCause()
+        .hasMessageNotContaining("secret")
+        .isInstanceOfSatisfying(
+            OutcomeUnknownException.class, it -> assertThat(it.code()).isEqualTo("CODEC_FAILED"));
   }
 
   @Test

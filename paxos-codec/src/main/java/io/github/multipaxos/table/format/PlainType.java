@@ -30,6 +30,12 @@ public interface PlainType {
   @Nullable Object toPlain(@Nullable Object value);
 
   /**
+   * Returns a tree whose collections convert each element only when it is read, and may fail then.
+   * The value of a field may be a {@code Supplier} of it.
+   */
+  @Nullable Object toLazyPlain(@Nullable Object value);
+
+  /**
    * Returns the value of a tree, which has nulls only where a command may have them.
    *
    * @throws IllegalArgumentException if the tree is not exactly a value of this type. The message

@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,8 @@ public final class Json {
         write(item, texts, to);
       }
       to.writeEndArray();
+    } else if (value instanceof Supplier<?> lazy) {
+      write(lazy.get(), texts, to);
     } else if (value instanceof String text) {
       to.writeString(texts.apply(text));
     } else if (value instanceof BigDecimal number) {

@@ -40,6 +40,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -167,8 +168,12 @@ public final class ReplicaCalls extends CallSource {
     }
 
     @Override
-    public CompletableFuture<@Nullable Object> call(
-        @Nullable Object plain, Headers headers, IntConsumer reserve, Executor threads) {
+    public CompletableFuture<String> call(
+        @Nullable Object plain,
+        Headers headers,
+        IntConsumer reserve,
+        Executor threads,
+        Function<@Nullable Object, String> json) {
       try {
         Object read = read(plain);
         PaxosClient<?, ?, ?> open = openClient();
@@ -178,7 +183,7 @@ public final class ReplicaCalls extends CallSource {
                 .whenComplete(
                     (value, failure) -> reserve.accept(failure == null ? sizeOf(value) : 0));
         return (isCommand ? kept.whenCompleteAsync((value, failure) -> {}, threads) : kept)
-            .<@Nullable Object>thenApply(value -> writing(() -> result.toPlain(value)))
+            .thenApply(value -> writing(() -> json.apply(result.toLazyPlain(value))))
             .exceptionallyCompose(e -> CompletableFuture.failedFuture(certain(e, plain, read)));
       } catch (RuntimeException e) {
         return CompletableFuture.failedFuture(e);
@@ -235,7 +240,7 @@ public final class ReplicaCalls extends CallSource {
       throw isCommand ? lost(message) : new RejectedException(RejectionReason.TOO_LARGE, message);
     }
 
-    private <T> @Nullable T writing(Supplier<@Nullable T> step) {
+    private <T extends @Nullable Object> T writing(Supplier<T> step) {
       try {
         return Daemons.callWith(loader, step);
       } catch (RuntimeException | StackOverflowError e) {
