@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public final class Feed<E> {
   private final transient HeldSlots<E> slots;
   private final transient List<Ring.Keyed<E>> published = new ArrayList<>();
   private final transient RareWarning sizeWarning = new RareWarning(Feed.class);
+  private transient LongUnaryOperator padding = bytes -> 0;
   private transient long publishedBytes;
   private transient boolean hasGap;
   private transient int countBeforeCall;
@@ -74,7 +76,7 @@ public final class Feed<E> {
    * @throws IllegalStateException if called outside {@code apply}
    */
   public void publish(String key, E event) {
-    Ring.Keyed<E> keyed = new Ring.Keyed<>(Objects.requireNonNull(key, "key"), event);
+    Objects.requireNonNull(key, "key");
     if (!isDriven) {
       return;
     }
@@ -83,8 +85,9 @@ public final class Feed<E> {
           "publish() was called outside apply(), so other replicas would lack the event; propose a"
               + " command that publishes it");
     }
-    published.add(keyed);
-    publishedBytes += (long) EVENT_BYTES + key.length() + sizeOf(event);
+    int bytes = sizeOf(event);
+    published.add(new Ring.Keyed<>(key, event, padding.applyAsLong(bytes)));
+    publishedBytes += (long) EVENT_BYTES + key.length() + bytes;
   }
 
   /**
@@ -164,6 +167,11 @@ public final class Feed<E> {
       this.feed = feed;
     }
 
+    /** Sets what this heap loses to an event of a size. Only the retention may depend on that. */
+    public void followPadding(LongUnaryOperator padding) {
+      feed.padding = padding;
+    }
+
     /** Reports that the state is that of {@code at}, at the start or from a snapshot. */
     public void onRestore(Moment at) {
       feed.isDriven = true;
@@ -202,7 +210,7 @@ public final class Feed<E> {
       return new Savepoint(feed, feed.published.size(), feed.publishedBytes, feed.hasGap);
     }
 
-    /** Returns the estimated size of the events that the present slot has published so far. */
+    /** Returns the size of the events of the present slot so far, which has no padding. */
     public long publishedBytes() {
       return feed.publishedBytes;
     }
@@ -246,7 +254,7 @@ public final class Feed<E> {
   private boolean endSlot(Moment at, long limit) {
     applying = null;
     List<Ring.Keyed<E>> events = List.copyOf(published);
-    long bytes = publishedBytes;
+    long bytes = publishedBytes + events.stream().mapToLong(Ring.Keyed::padding).sum();
     published.clear();
     publishedBytes = 0;
     if (hasGap) {

@@ -35,7 +35,7 @@ final class Ring<E> {
   private long bytesSinceProgress;
   private volatile @Nullable String stopped;
 
-  record Keyed<E>(String key, E event) {}
+  record Keyed<E>(String key, E event, long padding) {}
 
   /** What a watch finds at its position. */
   sealed interface Found<E> {}

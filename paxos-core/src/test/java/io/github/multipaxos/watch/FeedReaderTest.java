@@ -55,7 +55,7 @@ class FeedReaderTest {
 
   @Test
   void subscribersShareALongListOfEvents() {
-    var events = Collections.nCopies(100, new Ring.Keyed<>("ab", "event"));
+    var events = Collections.nCopies(100, new Ring.Keyed<>("ab", "event", 0));
     Ring.Slot<String> large = new Ring.Slot<>(1, events, 0);
 
     assertThat(new Update.Events<>(1, large.matching("a")).events())

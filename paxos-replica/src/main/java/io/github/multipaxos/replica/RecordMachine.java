@@ -8,6 +8,7 @@ import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.capacity.ProcessHeap;
 import io.github.multipaxos.replica.run.MachineFields;
 import io.github.multipaxos.replica.run.StateComparison;
 import io.github.multipaxos.replica.types.MachineTypes;
@@ -189,11 +190,13 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
    */
   protected RecordMachine(S initial) {
     this.initial = Objects.requireNonNull(initial, "the initial state is null");
+    feed.driver().followPadding(ProcessHeap.OF_JVM::paddingOf);
   }
 
   /** Creates a {@link TableMachine}, which overrides all that uses the initial state. */
   RecordMachine() {
     this.initial = null;
+    feed.driver().followPadding(ProcessHeap.OF_JVM::paddingOf);
   }
 
   /**
@@ -231,7 +234,7 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
   /**
    * Publishes an event to the {@linkplain io.github.multipaxos.client.PaxosClient#watch watches}
    * whose prefix the key has. Call it only in {@code apply}, {@code onTime} or {@code
-   * onSessionEnd}. A watch that falls 16 MiB behind gets a gap.
+   * onSessionEnd}. A watch that falls behind by 16 MiB of heap gets a gap.
    *
    * @param event an instance of {@link #eventType}; its collections are copied
    */

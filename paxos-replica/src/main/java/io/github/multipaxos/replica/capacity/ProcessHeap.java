@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 /** The heap of a process, and the tables of all groups that share it (rule BD5). Thread-safe. */
 public final class ProcessHeap {
 
-  static final ProcessHeap OF_JVM = new ProcessHeap(new JvmHeap(), System::nanoTime);
+  public static final ProcessHeap OF_JVM = new ProcessHeap(new JvmHeap(), System::nanoTime);
 
   /** While a snapshot is written, the heap may hold each row twice. */
   private static final int PERCENT_OF_HEAP = 40;
@@ -45,7 +45,7 @@ public final class ProcessHeap {
     return new HeapRoom(gauge, this::bytesOfAll);
   }
 
-  long paddingOf(long length) {
+  public long paddingOf(long length) {
     return heap.paddingOf(length);
   }
 
