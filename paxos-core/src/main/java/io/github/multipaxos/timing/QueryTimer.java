@@ -16,6 +16,7 @@ public final class QueryTimer {
   private final long takenNanos = System.nanoTime();
   private volatile long slot = UNKNOWN;
   private volatile long beganNanos = UNKNOWN;
+  private volatile @Nullable Thread runner;
   private @Nullable RequestOutcome counted;
   private long countedNanos;
 
@@ -32,6 +33,7 @@ public final class QueryTimer {
 
   public void beginRun() {
     beganNanos = System.nanoTime();
+    runner = Thread.currentThread();
   }
 
   /** Counts the query and logs it if it is slow. Further calls do nothing. */
@@ -49,6 +51,12 @@ public final class QueryTimer {
         boolean isCutShort =
             outcome == RequestOutcome.TIMEOUT || outcome == RequestOutcome.ABANDONED;
         times.logIfSlow(type, outcome, slot, waiting, running, isCutShort, now);
+        Thread thread = runner;
+        // A query that has only just got its thread is not the cause of its timeout.
+        boolean isCause = outcome == RequestOutcome.TIMEOUT && running > waiting;
+        if (thread != null && (isCause || running >= 1_000_000_000)) {
+          times.logRunning(type, running, thread, now);
+        }
       }
     }
   }
@@ -58,6 +66,7 @@ public final class QueryTimer {
    * it slow, it is logged again.
    */
   public void endRun() {
+    runner = null;
     synchronized (times) {
       if (counted != null) {
         long whole = System.nanoTime() - beganNanos;

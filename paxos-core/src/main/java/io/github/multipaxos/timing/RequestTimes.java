@@ -33,6 +33,7 @@ public final class RequestTimes {
   private final ApplyTimer apply = new ApplyTimer(this);
   private final LineLimit waitedForApply = new LineLimit();
   private final LineLimit waitedForPool = new LineLimit();
+  private final LineLimit stillRunning = new LineLimit();
   private volatile Node node = NO_NODE;
   private volatile boolean isAttached;
 
@@ -128,6 +129,16 @@ public final class RequestTimes {
       } else {
         LOG.info("{}", line);
       }
+    }
+  }
+
+  /** Logs a query that keeps its thread although nobody waits for it. */
+  void logRunning(RequestType type, long running, Thread thread, long nowNanos) {
+    if (stillRunning.admit(nowNanos) >= 0) {
+      Throwable stack = new Throwable("stack trace of " + thread.getName());
+      stack.setStackTrace(thread.getStackTrace());
+      String line = "a query has been running for {} type={} cluster={}";
+      LOG.warn(line, millis(running), type.name(), node.cluster, stack);
     }
   }
 
