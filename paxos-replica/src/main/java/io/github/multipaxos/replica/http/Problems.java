@@ -110,7 +110,11 @@ public final class Problems {
       return later("The service is unavailable until an operator has repaired it.", rejected);
     }
     return switch (rejected.reason()) {
-      case TOO_LARGE -> Problem.refused(413, code, "The request or its answer is too large.");
+      case TOO_LARGE ->
+          Problem.refused(
+              413,
+              code,
+              "The answer exceeds 2 MiB, or the request exceeds its limit, which is 1 MiB by default. Ask for less, or in pages, or send less at once.");
       case MEMBERS_UNCHANGED ->
           Problem.refused(409, code, "The request was refused, and has changed nothing.");
       case REMOVED, WITNESS, NOT_LEADING -> Problem.refused(503, code, ELSEWHERE);

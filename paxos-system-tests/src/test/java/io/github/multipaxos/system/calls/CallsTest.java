@@ -210,7 +210,8 @@ class CallsTest {
             caller.call("TopUp", "{'tenant':'bug','credit':1}").problem(500, "APPLY_FAILED", true))
         .doesNotContain("secret");
     caller.call("Write", "{'length':3000000}").problem(504, "RESULT_LOST", true);
-    caller.call("Read", "{'length':3000000}").problem(413, "TOO_LARGE", false);
+    assertThat(caller.call("Read", "{'length':3000000}").problem(413, "TOO_LARGE", false))
+        .contains("2 MiB", "in pages");
     assertThat(caller.call("Read", "{'length':2000000}").result()).hasSizeGreaterThan(2_000_000);
     caller.call("Write", "{'length':-1}").problem(504, "CODEC_FAILED", true);
     caller.call("Read", "{'length':-1}").problem(500, "CODEC_FAILED", false);
