@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A token is at least the {@linkplain Moment#timeMillis() replicated clock} in microseconds.
  * After a restore or a recovery, tokens continue at least 17 years above that clock, and still rise
  * with it. So they stay above those that the old cluster drew later, even if a clock was or is
- * wrong. A further restore or recovery has only the clocks to go by, and needs fewer than a million tokens a
- * second. The {@code paxos} command refuses a clock that is behind the data, unless it gets {@code
- * --trust-clock}. It cannot see a smaller error, so check the clock if you restore soon after an
- * earlier restore or recovery. Tokens can repeat only if the clock has gone back by over half the
- * time since then.
+ * wrong. A further restore or recovery has only the clocks to go by, and needs fewer than a million
+ * tokens a second. The {@code paxos} command refuses a clock that is behind the data, unless it
+ * gets {@code --trust-clock}. It cannot see a smaller error, so check the clock if you restore soon
+ * after an earlier restore or recovery. Tokens can repeat only if the clock has gone back by over
+ * half the time since then.
  *
  * <p>Until the year 2130 tokens stay below 2<sup>53</sup>, so that JSON carries them exactly. A
  * source can be a component of a record that {@code CborSnapshots} stores. Not thread-safe.

@@ -343,9 +343,9 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * between its steps, and must write the new form of a row exactly where {@link Table#hasMigrated}
    * is true. {@link TestCluster#finishMigrations(Runnable)} tests that.
    *
-   * <p>The leader proposes steps of about 5 ms, rests after each, and waits while a
-   * voter lags. A restart or a new leader continues after the last step. Migrations run one after
-   * the other, in the order of their versions and then of their declarations.
+   * <p>The leader proposes steps of about 5 ms, rests after each, and waits while a voter lags. A
+   * restart or a new leader continues after the last step. Migrations run one after the other, in
+   * the order of their versions and then of their declarations.
    *
    * <p>The stored replies of idempotency keys are not migrated, so a repeated command gets its
    * result in the old form, or {@code RESULT_LOST}. No migration begins in a unit test that calls

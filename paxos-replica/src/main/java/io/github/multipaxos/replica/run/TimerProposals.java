@@ -55,8 +55,7 @@ final class TimerProposals {
    * @param backlogMillis the first deadline that it has left due, or {@link Timers#NONE}
    * @param pausedUntilNanos the time before which full tables allow no further timer
    */
-  void afterTimers(
-      boolean isTurn, int jobs, long backlogMillis, long pausedUntilNanos) {
+  void afterTimers(boolean isTurn, int jobs, long backlogMillis, long pausedUntilNanos) {
     if (isTurn || jobs == 0) {
       trial = null;
     }

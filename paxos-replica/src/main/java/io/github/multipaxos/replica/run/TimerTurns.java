@@ -126,8 +126,7 @@ final class TimerTurns implements TimerTurn.Taker {
         pace.startSmall();
       }
       long backlogMillis = firing.hasLeftTimers() ? work.nextMillis() : Timers.NONE;
-      proposals.afterTimers(
-          turn != null, firing.jobs(), backlogMillis, ended + pauseNanos);
+      proposals.afterTimers(turn != null, firing.jobs(), backlogMillis, ended + pauseNanos);
     }
   }
 
