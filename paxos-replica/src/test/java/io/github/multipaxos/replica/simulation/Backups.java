@@ -1,9 +1,11 @@
 package io.github.multipaxos.replica.simulation;
 
+import io.github.multipaxos.Backup;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.file.LogScheduler;
+import io.github.multipaxos.log.tool.RestoredCluster;
 import io.github.multipaxos.log.tool.SimulatedCommands;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
@@ -32,6 +34,19 @@ final class Backups {
   private static final DurableLog.FailureListener IGNORED = (reason, cause) -> {};
 
   private Backups() {}
+
+  /** Returns whether the command accepts a clock without {@code --trust-clock}. */
+  static boolean accepts(byte[] backup, Instant now) throws IOException {
+    Path file = Files.write(Files.createTempFile("backup", ""), backup);
+    Instant written = RestoredCluster.written(file, Backup.verify(file));
+    Files.delete(file);
+    try {
+      RestoredCluster.requireClock(written, now);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
 
   static Restored restore(byte[] backup, String name, Instant now, RandomSource random)
       throws IOException {

@@ -1,8 +1,10 @@
 package io.github.multipaxos.replica.simulation;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.replica.simulation.shop.Requests;
 import io.github.multipaxos.replica.simulation.shop.Requests.Order;
@@ -145,18 +147,28 @@ final class Callers {
 
   /** Runs a linearizable query. */
   CompletableFuture<Answer<Object>> query(Node node, Object query) {
-    return query(node, clients.get(node.id).busy, query);
+    return query(node, query, ClientOptions.defaults().timeout());
+  }
+
+  CompletableFuture<Answer<Object>> query(Node node, Object query, Duration timeout) {
+    return query(node, clients.get(node.id).busy, query, timeout);
   }
 
   private CompletableFuture<Answer<Object>> query(
-      Node node, PaxosClient<Object, Object, Object> client, Object query) {
+      Node node, PaxosClient<Object, Object, Object> client, Object query, Duration timeout) {
     long leastSlot = cluster.answers.acknowledgedSlot();
+    long began = cluster.nanos();
+    NodeProcess process = node.process;
     return client
-        .query(query)
+        .query(Consistency.LINEARIZABLE, query, timeout)
         .whenComplete(
             (answer, failure) -> {
-              cluster.rates.onQuery(node, failure == null);
+              if (!process.threads().wereAllBusyAfter(began)) {
+                cluster.rates.onQuery(node, failure == null);
+              }
               if (failure == null) {
+                long nanos = query instanceof Requests.Survey it ? it.millis() * 1_000_000 : 0;
+                process.shop().onQuery(answer.slot(), nanos);
                 cluster.story.count("a query");
                 cluster.answers.onAnswer(query, answer, leastSlot);
               } else if (!(failure instanceof RejectedException)) {
@@ -176,7 +188,7 @@ final class Callers {
   private void watch(Node node, NodeProcess process, PaxosClient<Object, Object, Object> client) {
     Runnable again = () -> process.after(Cluster.SECOND, () -> watch(node, process, client));
     var unused =
-        query(node, client, new Requests.Show("nobody"))
+        query(node, client, new Requests.Show("nobody"), ClientOptions.defaults().timeout())
             .whenComplete(
                 (answer, failure) -> {
                   if (failure == null) {

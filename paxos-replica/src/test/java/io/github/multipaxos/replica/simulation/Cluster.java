@@ -37,6 +37,10 @@ final class Cluster {
   private final List<Consumer<Node>> startListeners = new ArrayList<>();
   private final Map<String, Long> shownNanos = new HashMap<>();
   private final Set<Integer> ready = new TreeSet<>();
+
+  /** For each size of heap, the largest tables that a healthy member has had in it. */
+  private final Map<Long, Long> acceptedBytes = new HashMap<>();
+
   private int restores;
   private int lastId;
 
@@ -148,9 +152,29 @@ final class Cluster {
     }
   }
 
-  /** Returns whether the others cannot know that a member is full, because it is behind. */
-  boolean hasBeenFullUnheard(Node node) {
-    return !node.isHealthySince(nanos() - 10 * SECOND);
+  /** Notes the size of the tables in the heap of a member that the others hear. */
+  void onAccepted(Node node, long tableBytes) {
+    acceptedBytes.merge(node.heapBytes, tableBytes, Math::max);
+  }
+
+  /**
+   * Stops a member whose heap is exhausted. That may happen only if the others could not know that
+   * it was full, and never for rows alone that a member with such a heap has accepted (V4).
+   *
+   * @param tableBytes the size of its tables if they alone exhaust the heap, and otherwise 0
+   */
+  @SuppressWarnings("ReferenceEquality") // each start has a process of its own
+  void onExhaustedHeap(Node node, NodeProcess process, long tableBytes, String contents) {
+    if (node.process == process) {
+      story.tell("a heap is exhausted", node + " has " + contents);
+      if (node.isHealthySince(nanos() - 10 * SECOND)) {
+        story.violate("V4", "the heap of the healthy " + node + " is exhausted by " + contents);
+      } else if (tableBytes > 0 && tableBytes <= acceptedBytes.getOrDefault(node.heapBytes, 0L)) {
+        story.violate("V4", node + " cannot hold the rows that were accepted: " + contents);
+      }
+      kill(node);
+      node.lacksHeap = true;
+    }
   }
 
   /** Reads the status of every running member. */
@@ -173,6 +197,14 @@ final class Cluster {
         }
       }
     }
+    // A member that the operator has removed may run on, but owes its callers nothing.
+    foremost()
+        .map(it -> it.status().members().members().keySet())
+        .ifPresent(
+            ids ->
+                nodes().stream()
+                    .filter(it -> !ids.contains(it.nodeId()))
+                    .forEach(Node::onUnhealthy));
   }
 
   /** Returns the status of a member at the last {@link #look}, if it has run since. */
@@ -201,6 +233,10 @@ final class Cluster {
     return details.values().stream()
         .filter(it -> it.status().role() == Role.LEADER)
         .max(Comparator.comparing(it -> it.status().ballot()));
+  }
+
+  boolean leads(Node node) {
+    return leader().filter(it -> it.status().identity().node().equals(node.nodeId())).isPresent();
   }
 
   /** Returns the status of the member that has applied the most. */

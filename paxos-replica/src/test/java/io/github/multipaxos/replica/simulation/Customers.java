@@ -83,7 +83,8 @@ final class Customers {
     return kept.subList(Math.max(0, kept.size() - 20), kept.size());
   }
 
-  private void onAnyMember(Consumer<Node> request) {
+  /** Makes a request on a member that serves, unless the shop is closed. */
+  void onAnyMember(Consumer<Node> request) {
     List<Node> serving = cluster.serving();
     if (isOpen && !serving.isEmpty()) {
       request.accept(random.pick(serving));

@@ -10,6 +10,7 @@ import io.github.multipaxos.replica.simulation.shop.Release.Mistake;
 import io.github.multipaxos.replica.simulation.shop.Release.Stage;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class Deployments {
   private final Callers callers;
   private final RandomSource random;
 
+  /** Whether a member has been ready with the present mistake. */
+  private boolean hasServed;
+
   Deployments(
       Cluster cluster,
       Hands hands,
@@ -45,6 +49,12 @@ final class Deployments {
     this.customers = customers;
     this.callers = callers;
     this.random = random;
+    cluster.onStart(
+        node -> {
+          if (!node.release.isCorrect() && !node.isWitness) {
+            var unused = node.process.node().whenReady().thenRun(() -> hasServed = true);
+          }
+        });
   }
 
   Release present() {
@@ -132,7 +142,8 @@ final class Deployments {
 
   /**
    * The members with a wrong release are the minority, so no other fault occurs. If a majority gets
-   * the release, the run ends, because the model no longer says what later commands do.
+   * the release, and one has served with it, the run ends, because the model no longer says what
+   * later commands do.
    */
   private void tryMistake(Release wrong) {
     mishaps.hold(true);
@@ -147,13 +158,14 @@ final class Deployments {
     List<List<Node>> waves =
         isAtOnce ? List.of(leaderLast()) : leaderLast().stream().map(List::of).toList();
     List<Node> upgraded = new ArrayList<>();
+    hasServed = false;
     for (List<Node> wave : waves) {
       upgraded.addAll(wave);
-      boolean isMajority = upgraded.size() > 1 && 2 * upgraded.size() >= cluster.replicas().size();
+      boolean isMajority = isMajority(upgraded);
       cluster.story.setJudged(!isMajority);
       if (isRefusedOn(wave, upgraded, wrong)) {
         cluster.story.tell("a mistake is refused", wrong);
-        if (isMajority) {
+        if (isMajority && !isStillRefused(upgraded)) {
           throw new Hands.End();
         }
         rollBack(upgraded, before);
@@ -167,13 +179,32 @@ final class Deployments {
     }
   }
 
+  private boolean isMajority(Collection<Node> nodes) {
+    return nodes.size() > 1 && 2 * nodes.size() >= cluster.replicas().size();
+  }
+
+  /**
+   * Returns whether so many of a majority have refused a release that it has never served. The
+   * cluster is then down, and must have lost nothing.
+   */
+  private boolean isStillRefused(List<Node> upgraded) {
+    hands.pass(5);
+    if (hasServed || isMajority(upgraded.stream().filter(Node::isUp).toList())) {
+      return false;
+    }
+    cluster.story.tell("a majority refuses a mistake", upgraded);
+    cluster.story.judgeAfterAll();
+    return true;
+  }
+
   /** Deploys a release on further members, and returns whether the cluster objects to it soon. */
   private boolean isRefusedOn(List<Node> wave, List<Node> upgraded, Release wrong) {
     cluster.story.tell("the operator deploys " + wrong.mistake(), wrong + " on " + wave);
     if (random.chance(0.4)) { // After a snapshot in a quiet minute, the replay shows nothing.
       customers.stop();
       hands.pass(2);
-      var snapshots = wave.stream().map(it -> it.process.node().snapshot()).toList();
+      var snapshots =
+          wave.stream().filter(Node::isUp).map(it -> it.process.node().snapshot()).toList();
       hands.waitFor(20, () -> snapshots.stream().allMatch(CompletableFuture::isDone));
     }
     hands.restartTogether(wave, it -> it.release = wrong);
@@ -246,5 +277,8 @@ final class Deployments {
               it -> cluster.story.violate("V2", "after the rollback of " + node + ", " + it));
       node.isSuspect = false;
     }
+    hands.awaitReady();
+    hands.pass(2);
+    hands.auditAll("V2");
   }
 }

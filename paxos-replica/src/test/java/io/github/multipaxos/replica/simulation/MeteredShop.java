@@ -3,6 +3,8 @@ package io.github.multipaxos.replica.simulation;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.client.envelope.Removal;
+import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.replica.capacity.ProcessHeap;
 import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.run.ServedMachine;
@@ -13,20 +15,26 @@ import io.github.multipaxos.replica.simulation.shop.Requests;
 import io.github.multipaxos.replica.simulation.shop.Shop;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * The shop in one process. Its calls cost virtual time and heap, and the model learns their order.
- * It checks the part of invariant V4 that concerns a single call.
+ * So does the work of the library. It checks the part of invariant V4 that concerns a single call.
  */
 final class MeteredShop implements Meter {
 
   private static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** The hidden table with a row for each idempotency key. */
+  private static final String KEYS = "paxos:used";
 
   private final Node member;
   private final Cluster cluster;
@@ -40,10 +48,13 @@ final class MeteredShop implements Meter {
   /** What the present call would cost a healthy member. */
   private long callNanos;
 
+  private long busyNanos;
+  private int touchedRows;
   private long undoBytes;
+  private boolean hasExhaustedHeap;
 
-  /** A timer that fires outside a request is only tried. */
-  private boolean isInRequest;
+  /** The slot of the present request. A call outside a request is only tried, and has 0. */
+  private long slot;
 
   @SuppressWarnings("unchecked") // the requests of all releases are sent as objects
   MeteredShop(Node member, Cluster cluster, NodeProcess process) throws IOException {
@@ -55,10 +66,13 @@ final class MeteredShop implements Meter {
     store = transactions.store();
     heap =
         new ModelHeap(
-            () -> store.backing().isOnDisk() ? 0 : store.heapBytes(), () -> member.hasCache);
+            cluster.plan,
+            member.heapBytes,
+            () -> store.backing().isOnDisk() ? 0 : store.heapBytes(),
+            () -> member.hasCache);
     transactions.warnings().useHeap(new ProcessHeap(heap, process::nanos));
     if (member.id % 2 == 1) { // These members keep a large step in parts, and the others whole.
-      transactions.migrations().useHeap(Plan.HEAP_BYTES / 4);
+      transactions.migrations().useHeap(member.heapBytes / 4);
     }
     if (member.hasTablesOnDisk) {
       Stores.place(store, trees);
@@ -80,8 +94,39 @@ final class MeteredShop implements Meter {
     return trees.oldValues();
   }
 
+  /** Returns for how long its work would have occupied a healthy member. */
+  long busyNanos() {
+    return busyNanos;
+  }
+
+  /** Notes a query that has just got a thread, and keeps that and its version for so long. */
+  void onQuery(long versionSlot, long nanos) {
+    if (nanos > 0) {
+      process.threads().occupy(nanos);
+    }
+    if (!member.hasTablesOnDisk) {
+      var unused = process.after(nanos + 1, heap.kept.hold(versionSlot));
+      checkHeap();
+    }
+  }
+
+  /** The process ends as with {@code -XX:+ExitOnOutOfMemoryError}, also in a trial. */
+  private void checkHeap() {
+    if (!hasExhaustedHeap && heap.isExhaustedBy(undoBytes)) {
+      hasExhaustedHeap = true;
+      long tableBytes = heap.isExhaustedByTables() ? heap.tableBytes() : 0;
+      String contents =
+          "%d KiB of tables, %d KiB to undo and %d KiB for queries"
+              .formatted(heap.tableBytes() >> 10, undoBytes >> 10, heap.kept.bytes() >> 10);
+      cluster.driver.execute(() -> cluster.onExhaustedHeap(member, process, tableBytes, contents));
+    }
+  }
+
   /** A few commands cost many times the mean, as in a Pareto distribution. */
   private long costOf(Requests.Order order) {
+    if (order instanceof Requests.Edit) { // These come on top of the rate of the plan.
+      return 0;
+    }
     double factor = 0.5 / Math.sqrt(1 - new RandomSource(order.id()).fraction());
     return Math.min(LONGEST_NANOS / 4, (long) (factor * cluster.plan.commandNanos()));
   }
@@ -89,13 +134,8 @@ final class MeteredShop implements Meter {
   /** Checks a command of the library, or the trial of one. */
   private void checkStep(Object step) {
     cluster.rates.onStep(member, callNanos);
-    // If the tables alone exhaust the heap, that is not the fault of this step.
-    boolean undoesTooMuch = heap.isExhaustedBy(undoBytes) && !heap.isExhaustedBy(0);
-    if (callNanos > LONGEST_NANOS || undoesTooMuch) {
-      cluster.story.violate(
-          "V4",
-          "%s takes %d ms, and %d KiB to undo"
-              .formatted(step, callNanos / 1_000_000, undoBytes >> 10));
+    if (callNanos > LONGEST_NANOS) {
+      cluster.story.violate("V4", step + " takes " + callNanos / 1_000_000 + " ms");
     }
   }
 
@@ -107,12 +147,22 @@ final class MeteredShop implements Meter {
 
   private void spend(long nanos) {
     callNanos += nanos;
+    busyNanos += nanos;
     process.driven().spend((long) (nanos * member.slowness));
   }
 
   @Override
   public void touch(int rows) {
     spend(rows * cluster.plan.rowNanos());
+    touchedRows += rows;
+    if (slot == 0) { // The library will undo these rows.
+      spendOnRows(rows);
+    }
+  }
+
+  @Override
+  public void work(long nanos) {
+    spend(nanos);
   }
 
   @Override
@@ -121,19 +171,61 @@ final class MeteredShop implements Meter {
   }
 
   @Override
-  public void replace(long bytes) {
-    undoBytes += member.hasTablesOnDisk ? 0 : bytes;
+  public void write(Object row, long oldBytes) {
+    if (!member.hasTablesOnDisk) {
+      undoBytes += oldBytes;
+      if (slot > 0) {
+        heap.kept.onWrite(row, oldBytes, slot);
+      }
+      checkHeap();
+    }
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // only the same object saves room
+  public void onKey(Object given, Object kept) {
+    heap.sharesKeys = given == kept;
   }
 
   @Override
   public void onTimer(Timer kind, Object key, Moment at) {
-    long before = callNanos;
     touch(2);
-    if (isInRequest) {
+    if (slot > 0) {
       cluster.answers.onTimer(next(at), kind, key, at);
     } else {
       cluster.story.count("trials of a timer");
-      cluster.rates.onTimers(member, callNanos - before);
+    }
+    if (kind == Timer.JOB) {
+      checkHeap();
+    }
+  }
+
+  /** Charges the library's own work on so many rows. */
+  private void spendOnRows(long rows) {
+    spend(rows * cluster.plan.libraryRowNanos());
+  }
+
+  /** Runs a part of a request, and charges the rows that it removes from a table. */
+  private <T> T removingFrom(String table, Supplier<T> work) {
+    Table<?, ?> rows = store.table(table);
+    int before = store.read(rows::size);
+    T result = work.get();
+    spendOnRows(Math.max(0, before - store.read(rows::size)));
+    return result;
+  }
+
+  private void beginCall(long slotOfRequest) {
+    slot = slotOfRequest;
+    callNanos = 0;
+    touchedRows = 0;
+  }
+
+  private void endCall() {
+    slot = 0;
+    undoBytes = 0;
+    checkHeap();
+    if (member.isHealthySince(cluster.nanos())) {
+      cluster.onAccepted(member, heap.tableBytes());
     }
   }
 
@@ -146,36 +238,46 @@ final class MeteredShop implements Meter {
     @Override
     public Object run(Object command, SessionId session, Moment at) {
       cluster.answers.onCommand(next(at), command, session, at);
-      callNanos = 0;
-      undoBytes = 0;
-      Object reply = super.run(command, session, at);
+      beginCall(at.slot());
+      Object reply =
+          command instanceof Removal removal
+              ? removingFrom(removal.table(), () -> super.run(command, session, at))
+              : super.run(command, session, at);
+      spendOnRows(reply instanceof ApplyFailure ? touchedRows : 0);
       if (Keyed.inner(command) instanceof Requests.Order order) {
         spend(costOf(order));
       } else {
         checkStep(command);
       }
-      if (heap.isExhaustedBy(0) && !cluster.hasBeenFullUnheard(member)) {
-        cluster.story.violate("V4", "the tables exhaust the heap of " + member);
-      }
+      endCall();
       return reply;
     }
 
     @Override
     public StepTrial.Result tryStep(MigrationStep step, long budgetNanos, Moment at) {
-      callNanos = 0;
-      undoBytes = 0;
+      beginCall(0);
       StepTrial.Result result = super.tryStep(step, budgetNanos, at);
       cluster.story.count("trials of a step");
       checkStep("the trial of " + step);
+      endCall();
       return result;
     }
 
     @Override
     public void onTime(Moment at) {
-      callNanos = 0;
-      isInRequest = true;
-      super.onTime(at);
-      isInRequest = false;
+      beginCall(at.slot());
+      undoBytes = 0;
+      if (nextDeadlineMillis() <= at.timeMillis()) {
+        var unused =
+            removingFrom(
+                KEYS,
+                () -> {
+                  super.onTime(at);
+                  return at;
+                });
+      } else {
+        super.onTime(at);
+      }
       if (callNanos > 0) {
         cluster.rates.onTimers(member, callNanos);
       }
@@ -183,6 +285,16 @@ final class MeteredShop implements Meter {
         cluster.story.violate(
             "V4", "the timers of one request take " + callNanos / 1_000_000 + " ms");
       }
+      endCall();
+    }
+
+    /** The sizes include the indexes, which a restore builds. */
+    @Override
+    public void restore(InputStream in) throws IOException {
+      super.restore(in);
+      spendOnRows(store.sizes().stream().mapToLong(Store.Size::rows).sum());
+      heap.onRestore();
+      checkHeap();
     }
 
     @Override

@@ -123,9 +123,8 @@ final class Mishaps {
     return switch (kind) {
       case SLOW -> {
         // The member keeps up with between nearly all and a twentieth of the load.
-        double busy =
-            cluster.plan.rate() * (cluster.plan.commandNanos() + 4 * cluster.plan.rowNanos()) / 1e9;
-        node.slowness = random.pick(List.of(0.9, 1.3, 2.0, 2.5, 4.0, 20.0)) / busy;
+        node.slowness =
+            random.pick(List.of(0.9, 1.3, 2.0, 2.5, 4.0, 20.0)) / cluster.plan.busyShare();
         cluster.story.tell(
             "a slow member",
             node + " takes " + Math.round(node.slowness * 10) / 10.0 + " times as long");
@@ -213,6 +212,7 @@ final class Mishaps {
   private Runnable breakLinks(Kind kind, Node node) {
     List<Node> others = cluster.nodes().stream().filter(it -> it.id != node.id).toList();
     MemoryNetwork network = cluster.driver.network();
+    node.losesMessages = kind == Kind.LOSSY_LINKS;
     for (Node other : others) {
       if (kind == Kind.LOSSY_LINKS) {
         cluster.driver.delays().loss(node.id, other.id, 0.1).loss(other.id, node.id, 0.1);
@@ -224,6 +224,7 @@ final class Mishaps {
       }
     }
     return () -> {
+      node.losesMessages = false;
       for (Node other : others) {
         cluster.driver.delays().loss(node.id, other.id, 0).loss(other.id, node.id, 0);
         network.heal(other.nodeId(), node.nodeId());

@@ -14,13 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,8 +39,6 @@ final class Model {
 
   private record KeyUse(Order order, Object outcome, long untilMillis) {}
 
-  private record Document(int length, long slot) {}
-
   private record Period(long millis, long dueMillis) {}
 
   /** The statements of each customer, by the slots whose calls have named that customer. */
@@ -51,10 +49,17 @@ final class Model {
   private final Map<String, Period> periods = new HashMap<>();
   private final Map<Object, String> seats = new HashMap<>();
   private final Map<String, KeyUse> keys = new HashMap<>();
-  private final NavigableMap<Long, Document> documents = new TreeMap<>();
+  private final NavigableMap<Long, Integer> documents = new TreeMap<>();
+  private final Map<Long, Long> uploadSlots = new HashMap<>();
+  private final Map<Long, Integer> drafts = new HashMap<>();
+
+  /** The size of all drafts, by the slots that have changed it. */
+  private final NavigableMap<Long, Integer> draftBytes = new TreeMap<>(Map.of(0L, 0));
+
   private final NavigableMap<Long, List<Changed>> events = new TreeMap<>();
   private final List<Booking> bookings = new ArrayList<>();
   private final Map<String, Long> deletedNotes = new HashMap<>();
+  private final JobModel jobs = new JobModel(documents, bookings);
 
   Statement statementOf(String name, long slot) {
     var last = customers.getOrDefault(name, Collections.emptyNavigableMap()).floorEntry(slot);
@@ -76,6 +81,8 @@ final class Model {
       return statementOf(it.name(), slot);
     } else if (query instanceof Requests.InRegion it) {
       return inRegion(it.letter(), slot);
+    } else if (query instanceof Requests.Survey) {
+      return draftBytes.floorEntry(slot).getValue();
     } else if (query instanceof Requests.ShowTerms || query instanceof Requests.Retyped.ShowTerms) {
       return new Requests.Terms(7);
     }
@@ -96,17 +103,23 @@ final class Model {
 
   /** Returns the lengths of those present documents that were uploaded through a slot. */
   NavigableMap<Long, Integer> documentsThrough(long slot) {
-    NavigableMap<Long, Integer> lengths = new TreeMap<>();
-    documents.forEach(
-        (key, it) -> lengths.compute(key, (same, none) -> it.slot <= slot ? it.length : null));
+    NavigableMap<Long, Integer> lengths = new TreeMap<>(documents);
+    lengths.keySet().removeIf(it -> uploadSlots.get(it) > slot);
     return lengths;
   }
 
-  /** Returns whether a timer has yet to fire that was due by a time. */
-  boolean hasTimerDueBy(long millis) {
-    return Stream.concat(
-            holdDeadlines.values().stream(), periods.values().stream().map(Period::dueMillis))
-        .anyMatch(it -> it <= millis);
+  /** Returns the deadline of the next timer. A reminder without a period has none. */
+  long firstDeadlineMillis() {
+    return Stream.of(
+            holdDeadlines.values().stream(),
+            periods.values().stream().filter(it -> it.millis > 0).map(Period::dueMillis),
+            jobs.deadlines())
+        .flatMap(it -> it)
+        .reduce(Long.MAX_VALUE, Math::min);
+  }
+
+  boolean hasJobs() {
+    return !jobs.isEmpty();
   }
 
   int seats() {
@@ -168,12 +181,22 @@ final class Model {
               it.periodMillis().map(by -> new Period(by, sum(at.timeMillis(), by))).orElse(null));
       return touch(it.name(), at).reminded();
     } else if (order instanceof Requests.Upload it) {
-      LongStream.range(0, it.count())
-          .forEach(i -> documents.put(it.firstKey() + i, new Document(it.length(), at.slot())));
+      for (long key = it.firstKey(); key < it.firstKey() + it.count(); key++) {
+        documents.put(key, it.length());
+        uploadSlots.put(key, at.slot());
+      }
       return documents.size();
     } else if (order instanceof Requests.Discard it) {
       IntStream.range(0, it.count()).forEach(i -> documents.pollFirstEntry());
       return documents.size();
+    } else if (order instanceof Requests.Edit it) {
+      int before = Objects.requireNonNullElse(drafts.put(it.draft(), it.length()), 0);
+      draftBytes.put(at.slot(), draftBytes.lastEntry().getValue() + it.length() - before);
+      return before;
+    } else if (order instanceof Requests.Assign it) {
+      return jobs.assign(it, at.timeMillis());
+    } else if (order instanceof Requests.Resume) {
+      return jobs.resume(at.timeMillis());
     } else if (order instanceof Requests.Claim it) {
       return seats.putIfAbsent(session, it.name()) == null;
     } else if (order instanceof Requests.Ping it) {
@@ -214,6 +237,7 @@ final class Model {
         yield deadline != null && deadline <= at.timeMillis();
       }
       case REMINDER -> remind((String) key, at);
+      case JOB -> jobs.fire((Map.Entry<?, ?>) key, at.timeMillis());
       case SEAT -> {
         String name = seats.remove(key);
         bookings.add(new Booking(name, 0));

@@ -21,7 +21,12 @@ final class Node {
   Release release;
   boolean hasTablesOnDisk;
   boolean hasCache;
+  boolean losesMessages;
   long clockErrorMillis;
+  long heapBytes = Plan.HEAP_BYTES;
+
+  /** Whether it has stopped with an exhausted heap, and has not got a larger one since. */
+  boolean lacksHeap;
 
   /** How many times as long its work takes as that of a healthy member. */
   double slowness = 1;

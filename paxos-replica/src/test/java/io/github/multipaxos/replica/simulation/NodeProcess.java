@@ -33,6 +33,7 @@ final class NodeProcess implements ClientClock {
   private MeteredShop shop;
   private MemoryLog log;
   private final List<PaxosClient<Object, Object, Object>> clients = new ArrayList<>();
+  private final QueryThreads threads = new QueryThreads(this);
   private boolean isAlive = true;
 
   NodeProcess(Driver driver) {
@@ -49,7 +50,11 @@ final class NodeProcess implements ClientClock {
     shop = new MeteredShop(member, cluster, this);
     replica = shop.served().start(SessionLimits.defaults(), it -> place(it, member, cluster));
     node = replica.node();
-    shop.served().tables().orElseThrow().queries().use(new QueryPool(2, this::execute), this);
+    shop.served()
+        .tables()
+        .orElseThrow()
+        .queries()
+        .use(new QueryPool(QueryThreads.COUNT, threads), this);
     var unused =
         replica.deliver(
             Books::outbox,
@@ -122,6 +127,10 @@ final class NodeProcess implements ClientClock {
 
   MeteredShop shop() {
     return shop;
+  }
+
+  QueryThreads threads() {
+    return threads;
   }
 
   private void execute(Runnable task) {

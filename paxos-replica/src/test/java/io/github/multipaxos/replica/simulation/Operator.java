@@ -53,6 +53,7 @@ final class Operator {
   void run() throws IOException {
     found();
     customers.start();
+    new BackOffice(cluster, callers, customers, random.fork()).start();
     mishaps.start();
     erasures.start();
     new Remedies(cluster, callers, random.fork()).start();
@@ -163,6 +164,8 @@ final class Operator {
    * release.
    */
   private void restore() throws IOException {
+    // No backup can tell of a wrong clock if its cluster has outlived it by more than its own age.
+    hands.pass(hasRestored ? 45 : 0);
     backUp();
     hands.pass(random.between(1, 30));
     mishaps.hold(true);
@@ -171,8 +174,11 @@ final class Operator {
     cluster.answers.rollBackTo(saved.slot);
     cluster.receiver.onRestore();
     hands.pass(5);
-    // The Javadoc of Tokens says that a later restore needs right clocks.
-    cluster.driver.shiftWallClocks(Duration.ofSeconds(random.between(hasRestored ? 0 : -60, 30)));
+    Duration error = Duration.ofSeconds(random.between(-60, 30));
+    if (Backups.accepts(
+        saved.bytes, Instant.ofEpochMilli(cluster.driver.wallMillis()).plus(error))) {
+      cluster.driver.shiftWallClocks(error); // Otherwise the operator corrects the clocks.
+    }
     hasRestored = true;
     Instant now = Instant.ofEpochMilli(cluster.driver.wallMillis());
     Backups.Restored first = Backups.restore(saved.bytes, cluster.name(), now, random.fork());
@@ -201,10 +207,11 @@ final class Operator {
     customers.stop();
     hands.pass(6);
     customers.endAllReminders();
+    hands.await("the end of the jobs", () -> !cluster.answers.model().hasJobs());
     hands.await("the rows of the outbox", () -> !cluster.receiver.awaitsRows());
     hands.await("the events of the watches", callers::haveWatchedAll);
     long nowMillis = cluster.driver.wallMillis();
-    hands.await("the timers", () -> !cluster.answers.model().hasTimerDueBy(nowMillis));
+    hands.await("the timers", () -> cluster.answers.model().firstDeadlineMillis() > nowMillis);
     hands.await(
         "the seats of ended sessions",
         () -> cluster.answers.model().seats() <= cluster.replicas().size());

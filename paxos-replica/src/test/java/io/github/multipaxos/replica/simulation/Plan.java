@@ -15,6 +15,8 @@ import java.util.TreeMap;
  * @param commandNanos what a command costs a healthy member besides its rows, on average
  * @param rowNanos what each row costs that a call touches
  * @param byteNanos what each byte costs over which a call computes
+ * @param ownBytes what the library and the application always need in a heap beside the tables
+ * @param sharedPercent how much of the size of new rows is in keys that other rows have too
  * @param hasLargeRows whether customers upload enough to fill the heap
  * @param limitsTables whether the members have the setting {@code tables.max-bytes}
  * @param receiverRows the most rows that the receiver takes in a batch
@@ -30,6 +32,8 @@ record Plan(
     long commandNanos,
     long rowNanos,
     long byteNanos,
+    long ownBytes,
+    int sharedPercent,
     boolean hasLargeRows,
     boolean limitsTables,
     int receiverRows,
@@ -38,7 +42,7 @@ record Plan(
     long snapshotNanos,
     int tickMillis) {
 
-  /** The heap of each member. It is small, so that real rows can fill it quickly. */
+  /** The first heap of each member. It is small, so that real rows can fill it quickly. */
   static final long HEAP_BYTES = 12 << 20;
 
   /** Only tables of this size may count as full. */
@@ -70,6 +74,8 @@ record Plan(
         busyPercent * 10_000_000 / rate,
         random.pick(List.of(30_000L, 100_000L, 800_000L)),
         random.pick(List.of(2L, 200L, 2000L)),
+        HEAP_BYTES / 100 * random.pick(List.of(10, 10, 30)),
+        random.pick(List.of(0, 0, 60)),
         random.chance(0.35),
         random.chance(0.2),
         random.pick(List.of(3, 1000, 1000, 1000)),
@@ -77,6 +83,16 @@ record Plan(
         random.pick(List.of(64L << 10, 512L << 10, 256L << 20)),
         random.pick(List.of(0L, 100_000_000L, 1_500_000_000L)),
         random.chance(0.15) ? 20 : 50);
+  }
+
+  /** Returns about the part of its time that a healthy member needs for the commands. */
+  double busyShare() {
+    return rate * (commandNanos + 4 * rowNanos) / 1e9;
+  }
+
+  /** Returns what the library needs to undo, remove, restore or index a row. */
+  long libraryRowNanos() {
+    return rowNanos / 10;
   }
 
   Settings settings() {

@@ -26,7 +26,7 @@ final class Rates {
   /** A limit of exactly a third must pass, although requests end in bursts. */
   private static final double LEAST_SHARE = 0.3;
 
-  /** More elections than these within a minute are no excuse. */
+  /** A healthy majority may have so many elections within a minute. */
   private static final int MOST_ELECTIONS = 6;
 
   private record Request(long nanos, Node member) {}
@@ -47,6 +47,7 @@ final class Rates {
   private final Deque<Long> electionNanos = new ArrayDeque<>();
   private Ballot ballot = Ballot.NONE;
   private long excusedNanos;
+  private long faultyLeaderNanos;
   private long largeTablesNanos = -AFTERMATH;
 
   Rates(Cluster cluster) {
@@ -98,12 +99,15 @@ final class Rates {
     }
   }
 
-  /** An election is noticed only when it has ended, so the verdict waits for one. */
+  /**
+   * The replacement of a faulty leader can take three election timeouts (rules E3 and E4). It is
+   * noticed only when it has ended, so the verdict waits for one.
+   */
   void onUrgentFailure(Node member, long sentNanos, Throwable failure) {
     cluster.driver.after(
         Duration.ofSeconds(5),
         () -> {
-          if (isOwedSince(member, sentNanos - Cluster.SECOND)) {
+          if (faultyLeaderNanos < sentNanos && isOwedSince(member, sentNanos - Cluster.SECOND)) {
             violate("an urgent command on " + member + " fails with " + failure);
           }
         });
@@ -133,9 +137,10 @@ final class Rates {
         cluster.replicas().stream().filter(it -> isOwedSince(it, now - WINDOW)).toList();
     checkQueries(owed);
     checkSteps(owed, steps, "the steps of migrations");
-    checkSteps(owed, timers, "timers");
     long wanted = sent.stream().filter(it -> owed.contains(it.member)).count();
     long served = answered.stream().filter(it -> owed.contains(it.member)).count();
+    // Timers may take the time that commands do not want.
+    checkSteps(served < 0.8 * wanted ? owed : List.of(), timers, "timers");
     if (wanted >= 35) {
       cluster.story.count("seconds in which the rate is checked");
       if (served < LEAST_SHARE * wanted) {
@@ -181,8 +186,11 @@ final class Rates {
     if (present.epoch() == ballot.epoch()) {
       electionNanos.add(now);
     }
+    if (cluster.nodes().stream()
+        .noneMatch(it -> it.nodeId().equals(ballot.node()) && it.isHealthySince(now - WINDOW))) {
+      faultyLeaderNanos = now;
+    }
     ballot = present;
-    excuse();
     long since = now - 60 * Cluster.SECOND;
     electionNanos.removeIf(it -> it < since);
     if (electionNanos.size() > MOST_ELECTIONS && cluster.hasMajoritySince(since)) {
@@ -192,6 +200,10 @@ final class Rates {
 
   private void noteCauses(long now) {
     noteElection(now);
+    // Random losses can delay a single command beyond any limit.
+    if (cluster.nodes().stream().anyMatch(it -> it.losesMessages && cluster.leads(it))) {
+      faultyLeaderNanos = now;
+    }
     boolean mayBeFull = now - largeTablesNanos <= AFTERMATH;
     if (cluster.shows(NodeWarning.STATE_DISPUTED)
         || (mayBeFull && cluster.shows(NodeWarning.STATE_FULL))) {

@@ -33,6 +33,7 @@ final class Remedies {
     cluster.every(
         Duration.ofSeconds(1),
         () -> {
+          cluster.nodes().forEach(this::raiseExhaustedHeap);
           List<Node> serving = cluster.serving().stream().filter(it -> !it.isSuspect).toList();
           if (!serving.isEmpty()) {
             Node node = random.pick(serving);
@@ -58,6 +59,15 @@ final class Remedies {
                 cluster.story.tell("the operator follows " + code, "");
                 remedy.accept(it.message());
               });
+    }
+  }
+
+  private void raiseExhaustedHeap(Node node) {
+    if (node.lacksHeap && !node.isUp() && !node.isInService && random.chance(0.2)) {
+      cluster.story.tell("the operator raises a heap", node);
+      node.lacksHeap = false;
+      node.heapBytes *= 2;
+      cluster.start(node);
     }
   }
 
@@ -111,6 +121,7 @@ final class Remedies {
   }
 
   private void rescheduleParked(Node node) {
+    var unusedCount = callers.call(node, new Requests.Resume(callers.nextId()));
     read(
         node,
         it -> it.due().parked(),

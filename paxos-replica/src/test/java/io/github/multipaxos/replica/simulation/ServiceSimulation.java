@@ -13,7 +13,7 @@ import java.util.function.LongFunction;
 
 /**
  * Runs real replicas of a shop through a chain of releases, with customers, faults and an operator,
- * and judges the run by the invariants V1 to V6 of docs/contribute/simulation.md.
+ * and judges the run by the invariants V1 to V7 of docs/contribute/simulation.md.
  */
 public final class ServiceSimulation implements LongFunction<Optional<String>> {
 
@@ -47,12 +47,14 @@ public final class ServiceSimulation implements LongFunction<Optional<String>> {
     cluster.story.tell("a run", cluster.plan);
     cluster.driver.delays().seed(random.nextLong());
     Waits waits = new Waits(cluster);
+    Lateness lateness = new Lateness(cluster);
     cluster.every(
         Duration.ofSeconds(1),
         () -> {
           cluster.look();
           cluster.rates.check();
           waits.check();
+          lateness.check();
         });
     try {
       new Operator(cluster, random).run();

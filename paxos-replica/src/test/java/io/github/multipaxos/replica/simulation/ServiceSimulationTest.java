@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.replica.simulation.shop.Release;
+import io.github.multipaxos.replica.simulation.shop.Requests.Job;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.simulation.Coverage;
 import java.io.IOException;
@@ -44,6 +45,7 @@ class ServiceSimulationTest {
           "replaces a lost member",
           "switches a store",
           "deletes snapshots",
+          "raises a heap",
           "follows STATE_FULL",
           "follows LARGE_STATE",
           "follows MIGRATION_STALLED",
@@ -120,6 +122,8 @@ class ServiceSimulationTest {
             ACTIONS.stream().map(it -> "the operator " + it),
             releases.map(it -> "the operator deploys " + it),
             Stream.of(Mishaps.Kind.values()).map(it -> "fault " + it),
+            Stream.of(Job.Kind.values()).map(it -> "jobs " + it),
+            Stream.of("reports", "a majority refuses a mistake", "ten seconds with late timers"),
             CODES.stream().map(it -> "code " + it),
             WARNINGS.stream().map(it -> "warning " + it))
         .flatMap(it -> it)

@@ -23,6 +23,9 @@ final class Story {
   private String violation;
   private boolean isJudged = true;
 
+  /** Repeats the first violation that has not counted. */
+  private Runnable overlooked;
+
   /** Creates a story that also passes each of its lines to {@code trace}. */
   Story(Driver driver, Consumer<String> trace) {
     this.driver = driver;
@@ -53,6 +56,16 @@ final class Story {
     if (isJudged && violation == null) {
       tell("violation", invariant + ": " + what);
       violation = invariant + ": " + what;
+    } else if (overlooked == null) {
+      overlooked = () -> violate(invariant, what);
+    }
+  }
+
+  /** Lets violations count again, also those that have occurred meanwhile. */
+  void judgeAfterAll() {
+    isJudged = true;
+    if (overlooked != null) {
+      overlooked.run();
     }
   }
 

@@ -50,12 +50,10 @@ final class Waits {
 
   private void check(NodeDetails leader) {
     NodeDetails foremost = cluster.foremost().orElse(leader);
-    // A new leader begins to count anew.
-    String term = " under " + leader.status().ballot();
     Consumer<String> violate = it -> cluster.story.violate("V5", it);
     if (cluster.receiver.awaitsRows()) {
       watch(
-          "the outbox" + term,
+          "the outbox",
           cluster.receiver.arrived(),
           cluster.shows(NodeWarning.DELIVERY_FAILED),
           violate);
@@ -65,7 +63,7 @@ final class Waits {
     List<MigrationProgress> migrations = foremost.statistics().migrations();
     if (migrations.stream().anyMatch(it -> it.version() <= version && it.finishedSlot() == 0)) {
       long rows = migrations.stream().mapToLong(MigrationProgress::rowsDone).sum();
-      watch("a migration" + term, rows, cluster.shows(NodeWarning.MIGRATION_STALLED), violate);
+      watch("a migration", rows, cluster.shows(NodeWarning.MIGRATION_STALLED), violate);
     }
     Set<NodeId> joining = leader.status().members().all(ConfiguredMember.Kind.JOINING);
     for (Node node : cluster.nodes()) {
@@ -80,7 +78,7 @@ final class Waits {
           && !node.isHealthySince(cluster.nanos())
           && couldLead(node)) {
         watch(
-            "the term of " + node + term,
+            "the term of " + node,
             0,
             false,
             LEADER_PATIENCE,

@@ -56,6 +56,12 @@ public interface Books {
 
   Deadlines<String> due();
 
+  Table<Long, Requests.Job> jobs();
+
+  Deadlines<Long> jobTimes();
+
+  Table<Long, byte[]> drafts();
+
   /** Returns whether the customer is new. */
   boolean putCustomer(String name, String mail, String city, String note, Optional<String> domain);
 

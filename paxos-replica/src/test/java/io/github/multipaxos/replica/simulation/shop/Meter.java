@@ -9,7 +9,8 @@ public interface Meter {
   enum Timer {
     HOLD,
     REMINDER,
-    SEAT
+    SEAT,
+    JOB
   }
 
   /** Notes that a call has read or written so many rows. */
@@ -18,9 +19,22 @@ public interface Meter {
   /** Notes that a call has computed over so many bytes. */
   void compute(long bytes);
 
-  /** Notes a replaced or removed value, which the undo of the call keeps in the heap. */
-  void replace(long bytes);
+  /** Notes other work of a call. */
+  void work(long nanos);
 
-  /** Notes a timer. The key of a hold is the name, a slash and the article. */
+  /**
+   * Notes a write of a row that may be large.
+   *
+   * @param oldBytes the size of its old value, which the undo and the versions keep in the heap
+   */
+  void write(Object row, long oldBytes);
+
+  /** Notes the key of a new row, and the object that its table has kept. */
+  void onKey(Object given, Object kept);
+
+  /**
+   * Notes a timer. The key of a hold is the name, a slash and the article, and that of a job is its
+   * row.
+   */
   void onTimer(Timer kind, Object key, Moment at);
 }

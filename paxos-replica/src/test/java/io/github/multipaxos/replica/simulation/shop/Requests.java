@@ -7,7 +7,9 @@ import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.index.Indexed;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /** The commands, queries and results of the shop. The releases share these classes. */
@@ -51,7 +53,38 @@ public final class Requests {
       long cents, String mail, String city, String note, List<Integer> held, long reminded) {}
 
   /** A row of the outbox. */
-  public record Booking(String name, long amount) {}
+  public record Booking(String name, long amount) {
+
+    /** Returns the row that exports a document, and is as large as that. */
+    public static Booking ofDocument(long key, int length) {
+      return new Booking("x".repeat(length), key);
+    }
+  }
+
+  /**
+   * A row of the jobs.
+   *
+   * @param position the planned time, or for an export the key of the last exported document
+   * @param nanos what each firing costs besides its rows
+   */
+  public record Job(Kind kind, long position, long periodMillis, long endMillis, long nanos) {
+
+    /** What the handler of a job does. */
+    public enum Kind {
+      /** Fires at a fixed rate until the end. */
+      PERIODIC,
+      /** Asks for a retry after each period until the end. */
+      RETRYING,
+      /** Throws until the end, so that it is parked. */
+      THROWING,
+      /** Puts one document after the other into the outbox, without a pause. */
+      EXPORT
+    }
+
+    public Job movedTo(long next) {
+      return new Job(kind, next, periodMillis, endMillis, nanos);
+    }
+  }
 
   /** The event for a new balance. */
   public record Changed(@DefaultValue("nobody") String name, long cents) {}
@@ -147,6 +180,43 @@ public final class Requests {
     }
   }
 
+  /** Replaces a draft, and returns the length that it had. */
+  public record Edit(long id, long draft, int length)
+      implements Early, Order, Command<Shop<?, ?>, Integer> {
+    @Override
+    public Integer applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.edit(draft, length);
+    }
+  }
+
+  /** Begins at most 1,000 jobs, which are spread over a period. Returns the number of all. */
+  public record Assign(
+      long id, Job.Kind kind, int count, long periodMillis, long lastsMillis, long nanos)
+      implements Early, Order, Command<Shop<?, ?>, Integer> {
+    @Override
+    public Integer applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.jobs().assign(this, at);
+    }
+
+    /** Returns the rows that it adds at a time. */
+    public Map<Long, Job> jobsAt(long millis) {
+      Map<Long, Job> jobs = new TreeMap<>();
+      for (int i = 0; i < count; i++) {
+        long position = kind == Job.Kind.EXPORT ? -1 : millis + periodMillis * i / count;
+        jobs.put(1000 * id + i, new Job(kind, position, periodMillis, millis + lastsMillis, nanos));
+      }
+      return jobs;
+    }
+  }
+
+  /** Schedules the parked jobs again, and returns their number. */
+  public record Resume(long id) implements Early, Order, Command<Shop<?, ?>, Integer> {
+    @Override
+    public Integer applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.jobs().resume(at);
+    }
+  }
+
   /** Takes a seat until the session ends, which is then booked. Returns whether it is new. */
   public record Claim(long id, String name) implements Early, Order, Command<Shop<?, ?>, Boolean> {
     @Override
@@ -176,6 +246,14 @@ public final class Requests {
     @Override
     public Terms readFrom(Books books, Moment at) {
       return new Terms(7);
+    }
+  }
+
+  /** Returns the size of all drafts, and occupies its thread for so long. */
+  public record Survey(long millis) implements Early, Query<Books, Integer> {
+    @Override
+    public Integer readFrom(Books books, Moment at) {
+      return books.drafts().values().stream().mapToInt(it -> it.length).sum();
     }
   }
 

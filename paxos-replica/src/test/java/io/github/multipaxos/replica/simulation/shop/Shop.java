@@ -34,6 +34,7 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
     declareOutbox(Books::outbox, Books::keys);
     onDue(Books::due, this::onReminder);
     onDue(Books::ended, this::freeSeat);
+    onDue(Books::jobTimes, (key, at) -> jobs().fire(key, at));
   }
 
   @Override
@@ -76,7 +77,11 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
         Optional.of(order.mail().substring(order.mail().indexOf('@') + 1))
             .filter(it -> state().needsDomain(name) && !has(Mistake.WRONG_BRANCH));
     String city = has(Mistake.HIDDEN_CHANGE) ? order.city().toUpperCase(Locale.ROOT) : order.city();
-    return state().putCustomer(name, order.mail(), city, order.note(), domain);
+    boolean isNew = state().putCustomer(name, order.mail(), city, order.note(), domain);
+    if (isNew) {
+      meter.onKey(name, state().customers().ceilingKey(name));
+    }
+    return isNew;
   }
 
   UUID ticket(long id) {
@@ -181,6 +186,7 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
       if (state().needsChecksum(key)) {
         checksum = Optional.of(content.length + 1);
       }
+      meter.write(key, 0);
       state().documents().put(key, new Document(content, checksum));
     }
     return state().documents().size();
@@ -189,9 +195,22 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
   int discard(int count) {
     for (int i = 0; i < count && !state().documents().isEmpty(); i++) {
       meter.touch(1);
-      meter.replace(state().documents().pollFirstEntry().getValue().content().length);
+      var first = state().documents().pollFirstEntry();
+      meter.write(first.getKey(), first.getValue().content().length);
     }
     return state().documents().size();
+  }
+
+  int edit(long draft, int length) {
+    meter.touch(1);
+    byte[] old = state().drafts().put(draft, new byte[length]);
+    int oldLength = old == null ? 0 : old.length;
+    meter.write("draft " + draft, oldLength);
+    return oldLength;
+  }
+
+  Jobs jobs() {
+    return new Jobs(state(), meter);
   }
 
   @Override

@@ -169,6 +169,9 @@ final class Shops {
         Deadlines<SessionId> ended,
         Table<String, Books.Reminder> reminders,
         Deadlines<String> due,
+        Table<Long, Requests.Job> jobs,
+        Deadlines<Long> jobTimes,
+        Table<Long, byte[]> drafts,
         Table<String, Long> cents,
         Table<String, Integer> holds,
         Deadlines<String> expiries)
@@ -195,6 +198,9 @@ final class Shops {
         Deadlines<SessionId> ended,
         Table<String, Books.Reminder> reminders,
         Deadlines<String> due,
+        Table<Long, Requests.Job> jobs,
+        Deadlines<Long> jobTimes,
+        Table<Long, byte[]> drafts,
         Table<String, Long> cents,
         Table<String, Integer> holds,
         Deadlines<String> expiries)
@@ -227,6 +233,9 @@ final class Shops {
         Deadlines<SessionId> ended,
         Table<String, Books.Reminder> reminders,
         Deadlines<String> due,
+        Table<Long, Requests.Job> jobs,
+        Deadlines<Long> jobTimes,
+        Table<Long, byte[]> drafts,
         Table<String, Long> cents,
         Table<String, Integer> holds,
         Deadlines<String> expiries)
@@ -247,6 +256,9 @@ final class Shops {
         Deadlines<SessionId> ended,
         Table<String, Books.Reminder> reminders,
         Deadlines<String> due,
+        Table<Long, Requests.Job> jobs,
+        Deadlines<Long> jobTimes,
+        Table<Long, byte[]> drafts,
         Table<String, Long> cents,
         Table<String, Integer> holds,
         Deadlines<String> expiries)
@@ -282,6 +294,9 @@ final class Shops {
         Deadlines<SessionId> ended,
         Table<String, Books.Reminder> reminders,
         Deadlines<String> due,
+        Table<Long, Requests.Job> jobs,
+        Deadlines<Long> jobTimes,
+        Table<Long, byte[]> drafts,
         Table<String, Long> cents,
         Table<String, Integer> holds,
         Deadlines<String> expiries,
@@ -354,7 +369,7 @@ final class Shops {
       byte[] content = row.content();
       int checksum = row.checksum().orElse(0) + content.length + 1;
       meter.touch(1);
-      meter.replace(content.length);
+      meter.write(key, content.length);
       meter.compute(content.length);
       state().documents().put(key, new Books.Document(content, Optional.of(checksum)));
     }
@@ -397,6 +412,9 @@ final class Shops {
         Deadlines<SessionId> ended,
         Table<String, Books.Reminder> reminders,
         Deadlines<String> due,
+        Table<Long, Requests.Job> jobs,
+        Deadlines<Long> jobTimes,
+        Table<Long, byte[]> drafts,
         Table<String, BigDecimal> balances,
         Table<Item, Integer> items,
         Deadlines<Item> itemExpiries)
