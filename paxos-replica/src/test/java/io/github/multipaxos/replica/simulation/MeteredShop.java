@@ -49,6 +49,7 @@ final class MeteredShop implements Meter {
   private long callNanos;
 
   private long busyNanos;
+  private long discardMillis;
   private int touchedRows;
   private long undoBytes;
   private boolean hasExhaustedHeap;
@@ -246,6 +247,7 @@ final class MeteredShop implements Meter {
       spendOnRows(reply instanceof ApplyFailure ? touchedRows : 0);
       if (Keyed.inner(command) instanceof Requests.Order order) {
         spend(costOf(order));
+        discardMillis = order instanceof Requests.Discard ? at.timeMillis() : discardMillis;
       } else {
         checkStep(command);
       }
@@ -281,7 +283,8 @@ final class MeteredShop implements Meter {
       if (callNanos > 0) {
         cluster.rates.onTimers(member, callNanos);
       }
-      if (callNanos > LONGEST_NANOS) {
+      // A command can remove the documents that an export was tried on (rule BD12).
+      if (callNanos > LONGEST_NANOS && at.timeMillis() - discardMillis > 2000) {
         cluster.story.violate(
             "V4", "the timers of one request take " + callNanos / 1_000_000 + " ms");
       }
