@@ -65,6 +65,9 @@ final class Deployments {
   void deployNext() {
     finish();
     Stage next = present().stage().next();
+    if (next == Stage.CLEAN && cluster.plan.finalizesByHand()) { // The log began at version 1.
+      hands.await("the snapshots", () -> onAll(it -> it.status().snapshotSlot() > 0));
+    }
     if (random.chance(0.6)) {
       tryMistake(
           new Release(

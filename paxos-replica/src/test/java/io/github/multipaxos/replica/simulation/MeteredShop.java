@@ -115,6 +115,9 @@ final class MeteredShop implements Meter {
   private void checkHeap() {
     if (!hasExhaustedHeap && heap.isExhaustedBy(undoBytes)) {
       hasExhaustedHeap = true;
+      if (heap.lacksRoomForACopy()) {
+        member.onUnhealthy();
+      }
       long tableBytes = heap.isExhaustedByTables() ? heap.tableBytes() : 0;
       String contents =
           "%d KiB of tables, %d KiB to undo and %d KiB for queries"

@@ -53,6 +53,11 @@ final class ModelHeap implements HeapGauge.Heap {
     return bytesWithoutVersions() + Math.max(kept.bytes(), undoBytes) > maxBytes;
   }
 
+  /** The manual asks for room for a copy of large tables, which a running query can keep. */
+  boolean lacksRoomForACopy() {
+    return 5 * tableBytes() >= 2 * maxBytes && kept.bytes() > 0 && !isExhaustedByTables();
+  }
+
   boolean isExhaustedByTables() {
     return bytesWithoutVersions() > maxBytes;
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Invariants V3 and V4, as far as they concern the callers of healthy members. The same numbers
@@ -86,7 +87,17 @@ final class Rates {
 
   /** Returns whether the callers of a member have had a right to its service since a time. */
   boolean isOwedSince(Node member, long nanos) {
-    return excusedNanos < nanos && member.isHealthySince(nanos) && cluster.hasMajoritySince(nanos);
+    return excusedNanos < nanos
+        && member.isHealthySince(nanos)
+        && cluster.hasMajoritySince(nanos)
+        && (isMajority(it -> it.isHealthySince(nanos))
+            || isMajority(it -> it.release.equals(member.release)));
+  }
+
+  /** A member with a new release answers only what a majority of the replicas confirms (L21). */
+  private boolean isMajority(Predicate<Node> condition) {
+    List<Node> replicas = cluster.replicas();
+    return 2 * replicas.stream().filter(condition).count() > replicas.size();
   }
 
   void onExpiry(SessionId session) {
