@@ -29,13 +29,14 @@ public final class Stall {
    * asks for its warnings every few seconds. Only a leader gets true, but a follower keeps the time
    * too, so that an election does not begin the minute again.
    *
-   * @param appliedSteps counts the steps of the work that this replica has applied. They are no
-   *     progress for a leader, which may be replaying its log
+   * @param appliedSteps counts the steps of the work that this replica has applied. They are
+   *     progress only for a follower that is up to date, since a replay passes old ones
    */
-  public synchronized boolean hasLasted(boolean hasWork, boolean leads, long appliedSteps) {
+  public synchronized boolean hasLasted(
+      boolean hasWork, boolean leads, boolean isBehind, long appliedSteps) {
     long now = nanos.getAsLong();
-    sinceNanos = isWaiting && (leads || appliedSteps == seenSteps) ? sinceNanos : now;
-    seenSteps = appliedSteps;
+    sinceNanos = isWaiting && (leads || isBehind || appliedSteps == seenSteps) ? sinceNanos : now;
+    seenSteps = isBehind && !leads ? seenSteps : appliedSteps;
     isWaiting = hasWork;
     return leads && hasWork && now - sinceNanos >= PATIENCE_NANOS;
   }

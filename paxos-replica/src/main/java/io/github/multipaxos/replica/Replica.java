@@ -16,7 +16,6 @@ import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.host.warning.HostAccess;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.model.Role;
 import io.github.multipaxos.port.CallSource;
 import io.github.multipaxos.replica.http.ReplicaCalls;
 import io.github.multipaxos.replica.migration.Migrator;
@@ -135,7 +134,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private volatile @Nullable Settings unserved; // until serve(…) has used them
   private volatile Runnable closeStatus = () -> {};
   // The node asks for warnings as it starts.
-  private volatile Supplier<Optional<NodeStatus>> asLeader = Optional::empty;
+  private volatile Supplier<Optional<NodeStatus>> ownStatus = Optional::empty;
   private volatile Optional<Migrator> migrator = Optional.empty();
   private boolean isClosed;
 
@@ -155,7 +154,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
           List<String> due = served.tables().map(it -> it.outboxes().withRows()).orElse(List.of());
           return Stream.of(
                   runner.warnings().stream(),
-                  outboxes.warnings(asLeader.get(), due).stream(),
+                  outboxes.warnings(ownStatus.get(), due).stream(),
                   migrator.flatMap(Migrator::warning).stream())
               .flatMap(it -> it)
               .toList();
@@ -175,7 +174,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
     served.tables().ifPresent(it -> it.queries().offerRows(node));
     served.tables().ifPresent(it -> it.tryTimersOn(node));
     trials = new Trials<>(node, served.service(), served, request -> true);
-    asLeader = () -> Optional.of(node.status()).filter(it -> it.role() == Role.LEADER);
+    ownStatus = () -> Optional.of(node.status());
     migrator =
         served
             .tables()

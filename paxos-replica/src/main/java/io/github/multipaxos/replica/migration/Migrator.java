@@ -233,7 +233,9 @@ public final class Migrator implements SteppedTask {
     }
     int version = node.commandVersion();
     Optional<MigrationName> due = migrations.due(version);
-    boolean isLate = stall.hasLasted(due.isPresent(), status.role() == Role.LEADER, watch.steps());
+    boolean isBehind = status.appliedSlot() < status.knownSlot() && !status.stalled().isZero();
+    boolean isLate =
+        stall.hasLasted(due.isPresent(), status.role() == Role.LEADER, isBehind, watch.steps());
     String known = obstacle;
     String why = known == null && watch.lacksRoom() ? FULL : known;
     return due.flatMap(

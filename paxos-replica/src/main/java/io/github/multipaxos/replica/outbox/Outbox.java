@@ -355,11 +355,12 @@ public final class Outbox<V> implements SteppedTask {
   /**
    * Returns why rows wait. Called by any thread.
    *
-   * @param hasRows whether the table has rows, or may have some in the log
+   * @param isBehind whether this replica is behind its log, whose rest may add rows
    */
-  Optional<NodeWarning> warning(boolean hasRows, boolean leads) {
+  Optional<NodeWarning> warning(boolean hasRows, boolean leads, boolean isBehind) {
     Wait current = call;
-    boolean isLate = stall.hasLasted(hasRows, leads, source.removals.getAsLong());
+    boolean isLate =
+        stall.hasLasted(hasRows || isBehind, leads, isBehind, source.removals.getAsLong());
     // Rows wait before the call begins, so a call that took most of their minute is the cause.
     long patience = isLate ? HANGS_AFTER.toNanos() / 2 : HANGS_AFTER.toNanos();
     String why =

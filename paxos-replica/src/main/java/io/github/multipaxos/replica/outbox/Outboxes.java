@@ -4,6 +4,7 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
+import io.github.multipaxos.model.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,24 +33,20 @@ public final class Outboxes {
   /**
    * Returns why rows wait.
    *
-   * @param leader the status of this replica, if it leads
+   * @param status that of this replica, once it has started
    * @param due the outboxes that have rows
    */
-  public List<NodeWarning> warnings(Optional<NodeStatus> leader, List<String> due) {
-    // The rest of the log may add rows, and its old removals are no progress.
+  public List<NodeWarning> warnings(Optional<NodeStatus> status, List<String> due) {
+    boolean leads = status.filter(it -> it.role() == Role.LEADER).isPresent();
     boolean isBehind =
-        leader
+        status
             .filter(it -> it.appliedSlot() < it.knownSlot() && !it.stalled().isZero())
             .isPresent();
     return Stream.concat(
             byName.values().stream()
-                .flatMap(
-                    it ->
-                        it
-                            .warning(isBehind || due.contains(it.name()), leader.isPresent())
-                            .stream()),
+                .flatMap(it -> it.warning(due.contains(it.name()), leads, isBehind).stream()),
             due.stream()
-                .filter(it -> leader.isPresent() && !byName.containsKey(it))
+                .filter(it -> leads && !byName.containsKey(it))
                 .map(Outboxes::withoutConsumer))
         .toList();
   }
