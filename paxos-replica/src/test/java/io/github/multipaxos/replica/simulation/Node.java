@@ -19,6 +19,10 @@ final class Node {
   final Members founders;
 
   Release release;
+
+  /** The last release that it has run together with a healthy majority of the replicas. */
+  Release confirmedRelease;
+
   boolean hasTablesOnDisk;
   boolean hasCache;
   boolean losesMessages;

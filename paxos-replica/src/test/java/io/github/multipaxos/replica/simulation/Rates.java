@@ -90,11 +90,19 @@ final class Rates {
     return excusedNanos < nanos
         && member.isHealthySince(nanos)
         && cluster.hasMajoritySince(nanos)
-        && (isMajority(it -> it.isHealthySince(nanos))
-            || isMajority(it -> it.release.equals(member.release)));
+        && (member.release.equals(member.confirmedRelease)
+            || isMajority(it -> it.isHealthySince(nanos)));
   }
 
   /** A member with a new release answers only what a majority of the replicas confirms (L21). */
+  private void noteConfirmedReleases(long now) {
+    for (Node member : cluster.replicas()) {
+      if (isMajority(it -> it.release.equals(member.release) && it.isHealthySince(now - WINDOW))) {
+        member.confirmedRelease = member.release;
+      }
+    }
+  }
+
   private boolean isMajority(Predicate<Node> condition) {
     List<Node> replicas = cluster.replicas();
     return 2 * replicas.stream().filter(condition).count() > replicas.size();
@@ -211,6 +219,7 @@ final class Rates {
 
   private void noteCauses(long now) {
     noteElection(now);
+    noteConfirmedReleases(now);
     // Random losses can delay a single command beyond any limit.
     if (cluster.nodes().stream().anyMatch(it -> it.losesMessages && cluster.leads(it))) {
       faultyLeaderNanos = now;

@@ -51,19 +51,29 @@ final class Waits {
   private void check(NodeDetails leader) {
     NodeDetails foremost = cluster.foremost().orElse(leader);
     Consumer<String> violate = it -> cluster.story.violate("V5", it);
+    // A leader that has just caught up cannot tell when the steps in its log were made.
+    long now = cluster.nanos();
+    boolean hasJustCaughtUp =
+        cluster.replicas().stream()
+            .anyMatch(
+                it ->
+                    cluster.leads(it)
+                        && it.isHealthySince(now)
+                        && !it.isHealthySince(now - PATIENCE));
+    Consumer<String> blameLeader = hasJustCaughtUp ? it -> {} : violate;
     if (cluster.receiver.awaitsRows()) {
       watch(
           "the outbox",
           cluster.receiver.arrived(),
           cluster.shows(NodeWarning.DELIVERY_FAILED),
-          violate);
+          blameLeader);
     }
 
     int version = foremost.status().members().versions().commands();
     List<MigrationProgress> migrations = foremost.statistics().migrations();
     if (migrations.stream().anyMatch(it -> it.version() <= version && it.finishedSlot() == 0)) {
       long rows = migrations.stream().mapToLong(MigrationProgress::rowsDone).sum();
-      watch("a migration", rows, cluster.shows(NodeWarning.MIGRATION_STALLED), violate);
+      watch("a migration", rows, cluster.shows(NodeWarning.MIGRATION_STALLED), blameLeader);
     }
     Set<NodeId> joining = leader.status().members().all(ConfiguredMember.Kind.JOINING);
     for (Node node : cluster.nodes()) {
