@@ -29,11 +29,9 @@ final class TimerProposals {
   /** How many timers the last request has left without advancing. */
   private volatile int jobs;
 
-  /** The steps of jobs that commands may have fired since the trial, at two for each job. */
-  private volatile int overtaken;
-
   private volatile boolean countsJobs;
-  private volatile boolean needsHold;
+  private volatile boolean isHeldBack;
+  private volatile long triedSlot;
   private volatile long pausedUntilNanos;
   private volatile long turnNanos;
   private volatile boolean hasProposed;
@@ -62,14 +60,12 @@ final class TimerProposals {
     this.jobs = jobs;
     this.backlogMillis = backlogMillis;
     this.pausedUntilNanos = pausedUntilNanos;
-    int before = overtaken;
-    overtaken = Math.min(before + 2 * jobs, pace.mostTimers());
   }
 
   /** Drops the trial of work that is gone. After an own turn, the next trial awaits no tick. */
-  void afterSlot(boolean hasWork, boolean countsJobs, boolean needsHold) {
+  void afterSlot(boolean hasWork, boolean countsJobs, boolean isHeldBack) {
     this.countsJobs = countsJobs;
-    this.needsHold = needsHold;
+    this.isHeldBack = isHeldBack;
     if (!hasWork) {
       afterTimers(/* isTurn= */ true, 0, Timers.NONE, pausedUntilNanos);
     }
@@ -90,6 +86,7 @@ final class TimerProposals {
     boolean isTrying = tried != null && !tried.isDone();
     boolean isOverdue = isFirst || nowNanos - turnNanos >= LONGEST_GAP_NANOS;
     boolean mayFire = !isPaused && !isTrying && !pace.isResting(nowNanos);
+    boolean needsHold = pace.wantsHold() && !isHeldBack;
     if (!mayFire && !needsHold && (isTrying || !isOverdue)) {
       return Optional.empty();
     }
@@ -106,7 +103,7 @@ final class TimerProposals {
       return turn(untried, 0);
     }
     TimerTrial.Result reached = tried.join();
-    int repeats = Math.max(0, reached.repeats() - overtaken);
+    int repeats = (int) Math.max(0, reached.repeats() - overtaken(reached.jobs()));
     if (repeats == 0 || !countsJobs) {
       // Timers that become due after the trial may have as many places as without one.
       return turn(Math.max(reached.due(), reached.isSpent() ? 1 : untried), repeats);
@@ -115,6 +112,18 @@ final class TimerProposals {
       return turn(reached.due(), Math.min(repeats, TimerTurns.UNTRIED_TIMERS));
     }
     return turn(reached.jobs(), repeats);
+  }
+
+  /**
+   * Returns how many steps of these jobs commands may fire between the trial and its turn. Each
+   * slot can fire one for each job, also if this leader has yet to apply it. The slots count twice,
+   * because further ones are not chosen yet.
+   */
+  private long overtaken(int jobs) {
+    PaxosNode<?, ?> reader = node;
+    return reader == null || isHeldBack
+        ? 0
+        : 2L * jobs * Math.max(0, reader.status().chosenSlot() - triedSlot);
   }
 
   private boolean wantsTrial() {
@@ -140,7 +149,7 @@ final class TimerProposals {
 
   private TimerTrial.Result measure(Moment at) {
     int most = growth.isSlowing() ? pace.timers() : pace.mostTimers();
-    overtaken = 0;
+    triedSlot = at.slot();
     TimerTrial.Result result = trials.measure(most, pace.budgetNanos(), at);
     pace.afterTrial(result.nanos());
     return result;

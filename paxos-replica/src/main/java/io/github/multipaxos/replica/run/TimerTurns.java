@@ -137,7 +137,7 @@ final class TimerTurns implements TimerTurn.Taker {
     proposals.afterSlot(
         /* hasWork= */ transactions.nextDeadlineMillis() <= requestMillis + 1,
         /* countsJobs= */ transactions.calls().isLossless(),
-        /* needsHold= */ pace.wantsHold() && !isHeldBack);
+        isHeldBack);
     if (isHeldBack) {
       return pace.holdUntilMillis();
     }

@@ -70,9 +70,6 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
   boolean register(Requests.Register order) {
     meter.touch(3);
     String name = order.name();
-    if (has(Mistake.LOST_ROWS) && order.city().length() > 4) {
-      return state().customers().remove(name) == null;
-    }
     Optional<String> domain =
         Optional.of(order.mail().substring(order.mail().indexOf('@') + 1))
             .filter(it -> state().needsDomain(name) && !has(Mistake.WRONG_BRANCH));
@@ -80,6 +77,10 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
     boolean isNew = state().putCustomer(name, order.mail(), city, order.note(), domain);
     if (isNew) {
       meter.onKey(name, state().customers().ceilingKey(name));
+    }
+    // The result stays right, because a raised digest version gives up its comparison (rule L21).
+    if (has(Mistake.LOST_ROWS) && order.city().length() > 4) {
+      state().customers().remove(name);
     }
     return isNew;
   }
