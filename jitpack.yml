@@ -7,4 +7,4 @@
 jdk:
   - openjdk17
 install:
-  - ./mvnw --batch-mode --no-transfer-progress -Pquick install --projects '!paxos-benchmarks,!paxos-examples,!paxos-examples/playground,!paxos-system-tests'
+  - ./mvnw --batch-mode --no-transfer-progress -Pquick install --projects '!:paxos-benchmarks,!:paxos-examples,!:paxos-system-tests'

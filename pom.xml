@@ -45,26 +45,15 @@
     <url>https://github.com/multipaxos/multipaxos/issues</url>
   </issueManagement>
 
-  <!-- The library. The profile "programs" adds the server, the examples and the system tests. -->
+  <!-- Profiles add the larger examples. -->
   <modules>
-    <!-- engine -->
     <module>paxos-core</module>
     <module>paxos-log</module>
     <module>paxos-transport-netty</module>
-    <module>paxos-codec</module>
-    <module>paxos-host</module>
-    <!-- services -->
-    <module>paxos-client</module>
-    <module>paxos-replica</module>
-    <module>paxos-tables-rocksdb</module>
-    <module>paxos-coordination</module>
-    <module>paxos-commit</module>
-    <!-- integration -->
-    <module>paxos-operations</module>
-    <module>paxos-spring-boot-starter</module>
-    <module>paxos-bom</module>
-    <!-- tools -->
-    <module>paxos-testkit</module>
+    <module>services</module>
+    <module>integration</module>
+    <module>paxos-examples</module>
+    <module>testing</module>
   </modules>
 
   <properties>
@@ -230,6 +219,11 @@
       <dependency>
         <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -875,81 +869,7 @@
               <goal>bsh-property</goal>
             </goals>
             <configuration>
-              <source><![CDATA[
-                import java.util.regex.*;
-
-                String read(File file) {
-                  return file.exists() ? org.codehaus.plexus.util.FileUtils.fileRead(file, "UTF-8") : "";
-                }
-
-                Properties properties = project.getProperties();
-                File module = project.getBasedir();
-                File root = module;
-                while (!new File(root, ".mvn").isDirectory()) {
-                  root = root.getParentFile();
-                }
-                String tested = session.getUserProperties().getProperty("tests.in");
-                String directory = root.toPath().relativize(module.toPath()).toString().replace("\\", "/");
-                if (tested != null && !Arrays.asList(tested.split(",")).contains(directory)) {
-                  for (String check : "maven.test maven.javadoc maven.source".split(" ")) {
-                    properties.setProperty(check + ".skip", "true");
-                  }
-                }
-
-                List sources = new ArrayList();
-                String descriptor = read(new File(module, "src/main/java/module-info.java"));
-                for (Matcher it = Pattern.compile("exports ([\\w.]+);").matcher(descriptor); it.find(); ) {
-                  sources.add(it.group(1).replace(".", "/") + "/*.java");
-                }
-                properties.setProperty("exported.sources", String.join(",", sources));
-                if (!properties.containsKey("lint.main")) {
-                  return;
-                }
-
-                // The file lint.only lists the paths to check. Without it, all sources are checked.
-                String only = session.getUserProperties().getProperty("lint.only");
-                List chosen = new ArrayList();
-                for (String line : only == null ? new String[0] : read(new File(only)).split("\\R")) {
-                  if (line.startsWith(directory + "/src/") && line.endsWith(".java")) {
-                    chosen.add(line.substring(directory.length() + 1));
-                  }
-                }
-                String chosenPaths = String.join(",", chosen);
-                if (only != null) {
-                  properties.setProperty("spotlessFiles", ".*/" + directory + "/(" + String.join("|", chosen) + ")");
-                  if (!chosenPaths.contains("src/main/")) {
-                    properties.setProperty("checkstyle.skip", "true");
-                  }
-                }
-
-                // Error Prone uses the compiler's internals, and its last line for Java 17 ends at
-                // JDK 25. The compiler ignores an unknown option that starts with -XD.
-                int jdk = Integer.parseInt(System.getProperty("java.specification.version"));
-                for (String kind : "main test".split(" ")) {
-                  boolean isIdle = only != null && !chosenPaths.contains("src/" + kind + "/java/");
-                  properties.setProperty("linter." + kind, jdk > 25 || isIdle ? "-XDnoLinter=" : "-Xplugin:ErrorProne");
-                }
-                if (jdk > 24) { // no google-java-format runs on both 17 and 25
-                  properties.setProperty("spotless.check.skip", "true");
-                }
-
-                List unchecked = new ArrayList();
-                unchecked.add("generated-sources/.*");
-                for (String line : read(new File(root, ".mvn/unchecked-sources.txt")).split("\\R")) {
-                  if (!line.endsWith(".java") || line.startsWith("#")) {
-                    continue;
-                  }
-                  File file = new File(root, line);
-                  if (!file.exists()) {
-                    unchecked.add(file.getName()); // it has moved
-                  } else if (file.toPath().startsWith(module.toPath())) {
-                    unchecked.add(line);
-                  }
-                }
-                String others = only == null ? "" : "|(?!.*/(" + String.join("|", chosen) + ")$).*";
-                properties.setProperty("unchecked.sources",
-                    ".*/(" + String.join("|", unchecked) + ")" + others);
-              ]]></source>
+              <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.ci/maven/scope-of-checks.bsh");</source>
             </configuration>
           </execution>
         </executions>
@@ -972,16 +892,13 @@
 
   <profiles>
     <profile>
-      <!-- Active unless another profile of this file is. Each of those lists the programs that it
-           needs, so none of them may activate itself in this directory. -->
-      <id>programs</id>
+      <!-- Active unless another profile of this file is. So none of them may activate itself
+           in this directory. -->
+      <id>default</id>
       <activation>
         <activeByDefault>true</activeByDefault>
       </activation>
       <modules>
-        <module>paxos-server</module>
-        <module>paxos-examples</module>
-        <module>paxos-system-tests</module>
         <module>paxos-examples/playground</module>
       </modules>
     </profile>
@@ -1044,10 +961,6 @@
         </property>
       </activation>
       <modules>
-        <module>paxos-server</module>
-        <module>paxos-benchmarks</module>
-        <module>paxos-examples</module>
-        <module>paxos-system-tests</module>
         <module>paxos-examples/playground</module>
         <module>paxos-examples/rocksdb</module>
         <module>paxos-examples/seats</module>
@@ -1209,12 +1122,7 @@
       <!-- mvn verify -Pfull: also the tests with the tag "full", and every case of the searches. -->
       <id>full</id>
       <modules>
-        <module>paxos-server</module>
-        <module>paxos-benchmarks</module>
-        <module>paxos-examples</module>
-        <module>paxos-system-tests</module>
         <module>paxos-examples/playground</module>
-        <module>paxos-system-tests/frameworks</module>
         <module>paxos-examples/rocksdb</module>
         <module>paxos-examples/seats</module>
         <module>paxos-examples/commit-demo</module>
@@ -1244,13 +1152,6 @@
     <profile>
       <!-- mvn -Pquick: install the jars in the local repository, and check nothing. -->
       <id>quick</id>
-      <modules>
-        <module>paxos-server</module>
-        <module>paxos-benchmarks</module>
-        <module>paxos-examples</module>
-        <module>paxos-system-tests</module>
-        <module>paxos-examples/playground</module>
-      </modules>
       <properties>
         <checks.skip>true</checks.skip>
         <maven.source.skip>false</maven.source.skip>
@@ -1263,10 +1164,6 @@
     <profile>
       <!-- mvn -Pdemo: build what the demo needs, check nothing, and run it (see paxos-examples). -->
       <id>demo</id>
-      <modules>
-        <module>paxos-server</module>
-        <module>paxos-examples</module>
-      </modules>
       <properties>
         <checks.skip>true</checks.skip>
       </properties>
@@ -1293,7 +1190,6 @@
       <!-- mvn -Pcommit-demo: build the demo of atomic commit, check nothing, and run it. -->
       <id>commit-demo</id>
       <modules>
-        <module>paxos-benchmarks</module>
         <module>paxos-examples/commit-demo</module>
       </modules>
       <properties>
@@ -1357,19 +1253,7 @@
                   <goal>bsh-property</goal>
                 </goals>
                 <configuration>
-                  <source><![CDATA[
-                    import java.util.regex.*;
-
-                    List packages = new ArrayList();
-                    for (String module : project.getModules()) {
-                      File file = new File(project.getBasedir(), module + "/src/main/java/module-info.java");
-                      String text = file.exists() ? org.codehaus.plexus.util.FileUtils.fileRead(file, "UTF-8") : "";
-                      for (Matcher it = Pattern.compile("exports ([\\w.]+)\\s+to").matcher(text); it.find(); ) {
-                        packages.add(it.group(1));
-                      }
-                    }
-                    project.getProperties().setProperty("internal.packages", String.join(",", packages));
-                  ]]></source>
+                  <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.ci/maven/internal-packages.bsh");</source>
                 </configuration>
               </execution>
             </executions>
@@ -1379,6 +1263,7 @@
             <inherited>false</inherited>
             <configuration>
               <excludePackageNames>*.proto,${internal.packages}</excludePackageNames>
+              <skippedModules>paxos-cli,paxos-examples,paxos-server,paxos-system-tests</skippedModules>
               <outputDirectory>${project.build.directory}/site-parts</outputDirectory>
               <doctitle>${project.name} ${project.version}</doctitle>
               <windowtitle>${project.name}</windowtitle>

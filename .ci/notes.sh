@@ -27,10 +27,10 @@ notes_of() {
 subject_changed() {
   local subject
   case $1 in
-    mutants) subject=('paxos-testkit/src/*/simulation/*' 'paxos-replica/src/test/*/simulation/*' paxos-testkit/src/test/mutants) ;;
-    models) subject=('docs/spec/*.tla' 'docs/spec/*.cfg' 'paxos-testkit/src/test/*/spec/*Model*Test.java') ;;
+    mutants) subject=('testing/paxos-testkit/src/*/simulation/*' 'services/paxos-replica/src/test/*/simulation/*' testing/paxos-testkit/src/test/mutants) ;;
+    models) subject=('docs/spec/*.tla' 'docs/spec/*.cfg' 'testing/paxos-testkit/src/test/*/spec/*Model*Test.java') ;;
     site) subject=('*.md' docs/site 'docs/*.svg' 'docs/*.webp' .ci/site) ;;
-    benchmarks) subject=(paxos-benchmarks docs/benchmarks.md) ;;
+    benchmarks) subject=(testing/paxos-benchmarks docs/benchmarks.md) ;;
   esac
   ! git diff --quiet "$2" -- "${subject[@]}" 2>/dev/null
 }

@@ -100,7 +100,7 @@
                 <argument>-classpath</argument>
                 <classpath />
                 <argument>io.github.multipaxos.playground.LessonsFile</argument>
-                <argument>${project.basedir}/../../paxos-testkit/src/test/resources/scenarios/lessons</argument>
+                <argument>${project.basedir}/../../testing/paxos-testkit/src/test/resources/scenarios/lessons</argument>
                 <argument>${page}/lessons.js</argument>
               </arguments>
             </configuration>

@@ -12,7 +12,7 @@ ROOT = Path(__file__).resolve().parents[3]
 # Each directory of the site, with the place where Maven builds it and a file that must be there.
 PARTS = {
     "api": ("target/site-parts/apidocs", "type-search-index.js"),
-    "playground": ("paxos-playground/target/playground", "paxos.js"),
+    "playground": ("paxos-examples/playground/target/playground", "paxos.js"),
     "assets/mermaid": ("target/site-parts/mermaid", "mermaid.min.js"),
 }
 

@@ -14,29 +14,28 @@ import org.junit.jupiter.api.Test;
  */
 class PublishedModulesTest {
 
-  private static final Path ROOT = Path.of("..");
-  private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
   private static final Pattern MANAGED =
       Pattern.compile("<artifactId>(.+)</artifactId>\\s*<version>\\$\\{project\\.version}");
-  private static final String BOM = "paxos-bom";
+  private static final Path BOM = Path.of("../integration/paxos-bom");
 
   private static List<String> find(Pattern pattern, Path pom) {
     return pattern.matcher(Sources.read(pom)).results().map(it -> it.group(1)).toList();
   }
 
-  private static boolean isLibrary(String module) {
-    return Files.exists(ROOT.resolve(module).resolve("src/main/java/module-info.java"));
+  private static boolean isLibrary(Path module) {
+    return Files.exists(module.resolve("src/main/java/module-info.java"));
   }
 
   @Test
   void theBomContainsTheModulesOfTheLibrary() {
     List<String> library =
-        find(MODULE, ROOT.resolve("pom.xml")).stream()
+        Sources.modules().stream()
             .filter(PublishedModulesTest::isLibrary)
+            .map(it -> it.getFileName().toString())
             .toList();
 
     assertThat(library).contains("paxos-core");
-    assertThat(find(MANAGED, ROOT.resolve(BOM).resolve("pom.xml")))
+    assertThat(find(MANAGED, BOM.resolve("pom.xml")))
         .containsExactlyInAnyOrderElementsOf(library);
   }
 
@@ -44,9 +43,9 @@ class PublishedModulesTest {
   @Test
   void theLibraryGetsItsLoggersFromAsyncLogger() {
     assertThat(
-            find(MODULE, ROOT.resolve("pom.xml")).stream()
+            Sources.modules().stream()
                 .filter(PublishedModulesTest::isLibrary)
-                .flatMap(module -> Sources.of(ROOT.resolve(module).resolve(Sources.MAIN)).stream())
+                .flatMap(module -> Sources.of(module.resolve(Sources.MAIN)).stream())
                 .filter(file -> Sources.read(file).contains("org.slf4j.LoggerFactory"))
                 .map(file -> file.getFileName().toString()))
         .containsExactly("AsyncLogger.java");
@@ -54,8 +53,8 @@ class PublishedModulesTest {
 
   @Test
   void otherModulesAreNotPublished() {
-    List<String> others =
-        find(MODULE, ROOT.resolve("pom.xml")).stream()
+    List<Path> others =
+        Sources.modules().stream()
             .filter(module -> !isLibrary(module) && !module.equals(BOM))
             .toList();
 
@@ -63,7 +62,7 @@ class PublishedModulesTest {
         .isNotEmpty()
         .allSatisfy(
             module ->
-                assertThat(Sources.read(ROOT.resolve(module).resolve("pom.xml")))
+                assertThat(Sources.read(module.resolve("pom.xml")))
                     .contains("<maven.deploy.skip>true</maven.deploy.skip>"));
   }
 }

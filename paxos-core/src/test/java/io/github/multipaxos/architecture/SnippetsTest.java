@@ -31,7 +31,7 @@ class SnippetsTest {
   private final List<Path> tests =
       Stream.of(
               Sources.ofAllModules(Sources.TEST),
-              Sources.of(ROOT.resolve("paxos-system-tests/frameworks/transactions/src")))
+              Sources.of(ROOT.resolve("testing/paxos-system-tests/frameworks/transactions/src")))
           .flatMap(List::stream)
           .toList();
 

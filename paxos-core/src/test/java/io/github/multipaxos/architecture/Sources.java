@@ -25,14 +25,21 @@ final class Sources {
     }
   }
 
+  /** Returns the folders of all modules, including those below {@code paxos-examples}. */
+  static List<Path> modules() {
+    return Stream.of("", "services", "integration", "testing", "paxos-examples")
+        .flatMap(parent -> list(Path.of("..", parent)).stream())
+        .filter(it -> Files.exists(it.resolve("pom.xml")))
+        .toList();
+  }
+
   /**
-   * Returns the source files of all modules, including those below {@code paxos-examples}.
+   * Returns the source files of all modules.
    *
    * @param part {@link #MAIN}, {@link #TEST} or {@link #IT}
    */
   static List<Path> ofAllModules(Path part) {
-    return Stream.of(Path.of(".."), Path.of("..", "paxos-examples"))
-        .flatMap(parent -> list(parent).stream())
+    return modules().stream()
         .map(module -> module.resolve(part))
         .filter(Files::isDirectory)
         .flatMap(folder -> of(folder).stream())

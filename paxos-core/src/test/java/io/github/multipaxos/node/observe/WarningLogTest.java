@@ -23,7 +23,8 @@ class WarningLogTest {
 
   private record Line(String module, String file, String text) {
     Path path() {
-      return Path.of("../paxos-" + module, "src/main/java/io/github/multipaxos", file + ".java");
+      String folder = module.equals("core") ? "." : "../services/paxos-" + module;
+      return Path.of(folder, "src/main/java/io/github/multipaxos", file + ".java");
     }
   }
 

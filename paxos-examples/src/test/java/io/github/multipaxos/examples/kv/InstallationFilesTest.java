@@ -43,7 +43,7 @@ class InstallationFilesTest {
   private static final Pattern PORT = Pattern.compile("- name: (\\w+)\\s+containerPort: (\\d+)");
   private static final Pattern PROBE = Pattern.compile("path: (/\\w+), port: (\\w+)");
 
-  private final String manifest = read("operations/kubernetes.yml");
+  private final String manifest = read("../deploy/kubernetes.yml");
 
   private static String read(String file) {
     try {
@@ -104,8 +104,8 @@ class InstallationFilesTest {
     String option = "-XX:\\+PerfDisableSharedMem";
 
     assertThat(manifest).containsPattern("JDK_JAVA_OPTIONS.*\n +value: \"" + option);
-    assertThat(read("operations/Containerfile")).containsPattern("\nENTRYPOINT .*" + option);
-    assertThat(read("operations/kv-server.service")).containsPattern("\nExecStart=.*" + option);
+    assertThat(read("../deploy/Containerfile")).containsPattern("\nENTRYPOINT .*" + option);
+    assertThat(read("../deploy/kv-server.service")).containsPattern("\nExecStart=.*" + option);
   }
 
   @Test
@@ -124,7 +124,7 @@ class InstallationFilesTest {
 
   @Test
   void startAServiceWithOptionsThatTheServerAccepts(@TempDir Path directory) throws IOException {
-    String unit = read("operations/kv-server.service");
+    String unit = read("../deploy/kv-server.service");
     String command = unit.replaceFirst("(?s).*\nExecStart=\\S+ [^\n]*\\.jar ([^\n]+)\n.*", "$1");
     Path options = Files.writeString(directory.resolve("options"), exampleOptions());
 
@@ -146,7 +146,7 @@ class InstallationFilesTest {
   void exposeThePortsOfTheServer() {
     String ports = String.join(" ", find(PORT, manifest).values().stream().sorted().toList());
 
-    assertThat(read("operations/Containerfile")).contains("\nEXPOSE " + ports + "\n");
+    assertThat(read("../deploy/Containerfile")).contains("\nEXPOSE " + ports + "\n");
   }
 
   @Test

@@ -1,0 +1,61 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.github.multipaxos</groupId>
+    <artifactId>paxos-parent</artifactId>
+    <version>0.1.0</version>
+  </parent>
+
+  <artifactId>paxos-testing-modules</artifactId>
+  <packaging>pom</packaging>
+  <name>Multi-Paxos testing</name>
+  <description>Lists the modules of this folder. It is nobody's parent, and is not published.</description>
+
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
+  <modules>
+    <module>paxos-testkit</module>
+    <module>paxos-system-tests</module>
+  </modules>
+
+  <!-- Only these profiles of the root pom need the benchmarks or the frameworks. -->
+  <profiles>
+    <profile>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>lint</name>
+        </property>
+      </activation>
+      <modules>
+        <module>paxos-benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>quick</id>
+      <modules>
+        <module>paxos-benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>commit-demo</id>
+      <modules>
+        <module>paxos-benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>full</id>
+      <modules>
+        <module>paxos-benchmarks</module>
+        <module>paxos-system-tests/frameworks</module>
+      </modules>
+    </profile>
+  </profiles>
+</project>
