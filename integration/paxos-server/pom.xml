@@ -68,6 +68,11 @@
     </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>
       <scope>test</scope>
     </dependency>

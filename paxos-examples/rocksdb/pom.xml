@@ -63,7 +63,7 @@
     <dependency>
       <!-- A test restores a backup with the paxos command. -->
       <groupId>io.github.multipaxos</groupId>
-      <artifactId>paxos-operations</artifactId>
+      <artifactId>paxos-cli</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

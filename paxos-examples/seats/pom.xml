@@ -69,8 +69,8 @@
     </dependency>
     <dependency>
       <!-- A test restores a backup with the paxos command. -->
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-cli</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -36,7 +36,29 @@
     </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- LayoutTest reads the jars of all published modules. -->
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-spring-boot-starter</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Optional in the test kit, whose exported classes ExportedSignaturesTest loads. -->

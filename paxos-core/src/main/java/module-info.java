@@ -19,13 +19,14 @@ module io.github.multipaxos.core {
       io.github.multipaxos.replica,
       io.github.multipaxos.tables.rocksdb;
   exports io.github.multipaxos.files to
+      io.github.multipaxos.cli,
       io.github.multipaxos.host,
       io.github.multipaxos.log,
-      io.github.multipaxos.operations,
       io.github.multipaxos.replica,
       io.github.multipaxos.spring,
       io.github.multipaxos.tables.rocksdb;
   exports io.github.multipaxos.logging to
+      io.github.multipaxos.cli,
       io.github.multipaxos.client,
       io.github.multipaxos.codec,
       io.github.multipaxos.commit,
@@ -63,15 +64,15 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.node.state to
+      io.github.multipaxos.cli,
       io.github.multipaxos.codec,
       io.github.multipaxos.log,
-      io.github.multipaxos.operations,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.state.hash to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.state.names to
+      io.github.multipaxos.cli,
       io.github.multipaxos.codec,
-      io.github.multipaxos.operations,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.state.skip to
       io.github.multipaxos.testkit;

@@ -9,16 +9,16 @@ module io.github.multipaxos.log {
   exports io.github.multipaxos.log;
   exports io.github.multipaxos.log.file to
       io.github.multipaxos.host,
-      io.github.multipaxos.operations,
+      io.github.multipaxos.cli,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.format to
-      io.github.multipaxos.operations;
+      io.github.multipaxos.cli;
   exports io.github.multipaxos.log.identity to
-      io.github.multipaxos.operations;
+      io.github.multipaxos.cli;
   exports io.github.multipaxos.log.inspect to
-      io.github.multipaxos.operations;
+      io.github.multipaxos.cli;
   exports io.github.multipaxos.log.legacy to
-      io.github.multipaxos.operations;
+      io.github.multipaxos.cli;
   exports io.github.multipaxos.log.memory to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.record to
@@ -28,10 +28,10 @@ module io.github.multipaxos.log {
       io.github.multipaxos.spring,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.snapshot to
-      io.github.multipaxos.operations;
+      io.github.multipaxos.cli;
   exports io.github.multipaxos.log.tool to
       io.github.multipaxos.host,
-      io.github.multipaxos.operations,
+      io.github.multipaxos.cli,
       io.github.multipaxos.replica,
       io.github.multipaxos.testkit;
 }

@@ -1,5 +1,6 @@
 /** A status page, probes and metrics for a running node. */
-@SuppressWarnings("requires-transitive-automatic") // Micrometer has no module descriptor
+// Micrometer has no module descriptor, and the target module of an export is compiled later.
+@SuppressWarnings({"requires-transitive-automatic", "module"})
 module io.github.multipaxos.operations {
   requires transitive io.github.multipaxos.core;
   requires com.fasterxml.jackson.core;
@@ -11,18 +12,20 @@ module io.github.multipaxos.operations {
   requires io.netty.transport;
   requires org.slf4j;
   requires static com.google.protobuf;
-  requires static info.picocli; // the paxos command
-  requires static io.github.multipaxos.codec;
   requires static io.github.multipaxos.commit;
   requires static io.github.multipaxos.coordination;
   requires static io.github.multipaxos.host;
-  requires static io.github.multipaxos.log;
   requires static io.github.multipaxos.transport.netty;
   requires static io.prometheus.metrics.model; // in the constructor of the Prometheus registry
-  requires static java.net.http;
   requires static transitive micrometer.core;
   requires static micrometer.registry.prometheus;
   requires static org.jspecify;
 
   exports io.github.multipaxos.operations;
+  exports io.github.multipaxos.operations.json to
+      io.github.multipaxos.cli;
+  exports io.github.multipaxos.operations.jvm to
+      io.github.multipaxos.cli;
+  exports io.github.multipaxos.operations.text to
+      io.github.multipaxos.cli;
 }

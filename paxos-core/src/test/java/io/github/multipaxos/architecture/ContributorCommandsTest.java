@@ -40,7 +40,8 @@ class ContributorCommandsTest {
     List<Path> tests = Sources.ofAllModules(Sources.TEST);
 
     assertThat(find(" -P(\\w+)", commands)).allMatch(it -> POM.contains("<id>" + it + "</id>"));
-    assertThat(find(" -pl (\\S+)", commands)).allMatch(it -> Sources.modules().contains(ROOT.resolve(it)));
+    assertThat(find(" -pl (\\S+)", commands))
+        .allMatch(it -> Sources.modules().contains(ROOT.resolve(it)));
     assertThat(find(" -Dtest='?(\\w+)", commands))
         .allMatch(name -> tests.stream().anyMatch(it -> it.endsWith(name + ".java")));
   }

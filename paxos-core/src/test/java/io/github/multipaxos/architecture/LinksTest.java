@@ -60,7 +60,8 @@ class LinksTest {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
         Stream<Path> github = Files.walk(ROOT.resolve(".github"))) {
       Stream<Path> readmes =
-          Stream.concat(Stream.of(ROOT, ROOT.resolve("deploy")), Sources.modules().stream()).map(it -> it.resolve("README.md"));
+          Stream.concat(Stream.of(ROOT, ROOT.resolve("deploy")), Sources.modules().stream())
+              .map(it -> it.resolve("README.md"));
       return Stream.concat(Stream.concat(docs, github), readmes)
           .filter(it -> it.toString().endsWith(".md") && Files.exists(it))
           .toList();

@@ -35,8 +35,7 @@ class PublishedModulesTest {
             .toList();
 
     assertThat(library).contains("paxos-core");
-    assertThat(find(MANAGED, BOM.resolve("pom.xml")))
-        .containsExactlyInAnyOrderElementsOf(library);
+    assertThat(find(MANAGED, BOM.resolve("pom.xml"))).containsExactlyInAnyOrderElementsOf(library);
   }
 
   /** No thread of the library may wait for an appender. Applications may do as they like. */

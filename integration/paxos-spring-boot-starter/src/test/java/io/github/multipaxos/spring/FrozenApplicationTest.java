@@ -31,7 +31,8 @@ class FrozenApplicationTest {
   private static final String ADVICE =
       "Change the library. Change a program only by an upgrade step of the changelog.";
   private static final Path SOURCES =
-      Path.of("../../testing/paxos-system-tests/src/test/resources/compatibility/6a99f207/programs/spring");
+      Path.of(
+          "../../testing/paxos-system-tests/src/test/resources/compatibility/6a99f207/programs/spring");
 
   @TempDir private static Path classes;
 

@@ -82,7 +82,8 @@ class CompiledProtocolTest {
   void keepsTheReadsThatWaitForALaterIndex() throws IOException {
     String scenario =
         Files.readString(
-            Path.of("../../testing/paxos-testkit/src/test/resources/scenarios/reads/share-a-round.txt"));
+            Path.of(
+                "../../testing/paxos-testkit/src/test/resources/scenarios/reads/share-a-round.txt"));
 
     assertThat(call("play", scenario)).isEqualTo(scenario);
   }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.cli.file.FileCommands;
 import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.operations.command.file.FileCommands;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.seats.Change.Job;

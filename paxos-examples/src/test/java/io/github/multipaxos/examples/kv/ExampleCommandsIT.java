@@ -83,7 +83,7 @@ class ExampleCommandsIT {
   private static CommandLine parserOf(String program) throws ReflectiveOperationException {
     return switch (program.substring(program.lastIndexOf('/') + 1)) {
       case "kv-server.jar" -> KvServer.commandLine();
-      case "paxos.jar" -> commandLineOf("operations.command.PaxosCommand");
+      case "paxos.jar" -> commandLineOf("cli.PaxosCommand");
       case "coordination-server.jar" -> commandLineOf("server.coordination.CoordinationServer");
       default -> {
         assertThat(program).isEqualTo(OutboxExample.class.getName());

@@ -30,8 +30,16 @@ class NamedSettingsTest {
       Stream.concat(
               Stream.of("docs/use", "docs/operate", "docs/reference"),
               Stream.of(
-"paxos-core", "paxos-log", "paxos-transport-netty", "services/paxos-client", "services/paxos-coordination", "integration/paxos-operations", "integration/paxos-cli", "integration/paxos-server", "integration/paxos-spring-boot-starter")
- .map(module -> module + "/src/main/java"))
+                      "paxos-core",
+                      "paxos-log",
+                      "paxos-transport-netty",
+                      "services/paxos-client",
+                      "services/paxos-coordination",
+                      "integration/paxos-operations",
+                      "integration/paxos-cli",
+                      "integration/paxos-server",
+                      "integration/paxos-spring-boot-starter")
+                  .map(module -> module + "/src/main/java"))
           .toList();
 
   private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\\n]|\\\\.)*+)\"");

@@ -3,7 +3,7 @@ package io.github.multipaxos.system;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.operations.command.file.FileCommands;
+import io.github.multipaxos.cli.file.FileCommands;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.system.compatibility.Commands;

@@ -19,7 +19,7 @@ final class Programs {
   private static final Path BUILD = buildDirectory();
 
   static final Path SERVER = BUILD.resolve("coordination-server.jar");
-  static final Path PAXOS = Path.of("../paxos-operations").resolve(BUILD).resolve("paxos.jar");
+  static final Path PAXOS = Path.of("../paxos-cli").resolve(BUILD).resolve("paxos.jar");
 
   private Programs() {}
 

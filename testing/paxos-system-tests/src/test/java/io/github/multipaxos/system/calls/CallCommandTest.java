@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.operations.command.file.FileCommands;
+import io.github.multipaxos.cli.file.FileCommands;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.system.calls.Credits.Request;
 import io.github.multipaxos.system.calls.Credits.State;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.system.compatibility;
 
-import io.github.multipaxos.operations.command.PaxosCommand;
+import io.github.multipaxos.cli.PaxosCommand;
 import java.lang.reflect.Method;
 import picocli.CommandLine;
 

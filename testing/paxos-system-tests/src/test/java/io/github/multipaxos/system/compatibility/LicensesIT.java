@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class LicensesIT {
   private static final List<String> JARS =
       List.of(
-          "integration/paxos-operations/target/paxos.jar",
+          "integration/paxos-cli/target/paxos.jar",
           "testing/paxos-testkit/target/linearizability.jar",
           "integration/paxos-server/target/coordination-server.jar",
           "paxos-examples/target/kv-server.jar");

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Backup;
+import io.github.multipaxos.cli.file.BackupList;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.operations.command.file.BackupList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

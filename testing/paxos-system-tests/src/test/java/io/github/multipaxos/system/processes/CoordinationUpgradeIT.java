@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledIfSystemProperty(named = EarlierRelease.PROPERTY, matches = ".+")
 class CoordinationUpgradeIT {
 
-  private static final Path CURRENT = Path.of("../../integration/paxos-server/target/coordination-server.jar");
+  private static final Path CURRENT =
+      Path.of("../../integration/paxos-server/target/coordination-server.jar");
 
   private static Path earlier;
   private static ClassLoader oldPrograms;

@@ -2,7 +2,7 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.operations.command.file.FileCommands;
+import io.github.multipaxos.cli.file.FileCommands;
 import io.github.multipaxos.system.compatibility.Commands;
 import io.github.multipaxos.system.compatibility.EarlierRelease;
 import io.github.multipaxos.testkit.process.Wait;

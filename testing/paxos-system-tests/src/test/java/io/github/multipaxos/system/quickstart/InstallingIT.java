@@ -85,12 +85,12 @@ class InstallingIT {
     try (TutorialProject bank = new TutorialProject(directory, PAGE)) {
       Path sources = directory.resolve("sources");
       copySources(sources, "pom.xml", "LICENSE", ".mvn", ".ci");
-      copySources(sources, "integration/paxos-operations/pom.xml", "integration/paxos-operations/src/main");
+      copySources(sources, "integration/paxos-cli/pom.xml", "integration/paxos-cli/src/main");
       bank.installLibrary();
       String packages = directory.resolve("packages").toString();
       bank.run(
           command(1)
-              .replace("./mvnw", "mvn -f '" + sources.resolve("integration/paxos-operations") + "'")
+              .replace("./mvnw", "mvn -f '" + sources.resolve("integration/paxos-cli") + "'")
               .replace("/srv/packages", packages));
       String repositories = QuickStart.blocks(PAGE, "xml").get(0);
       bank.save(
@@ -105,7 +105,7 @@ class InstallingIT {
 
       assertThat(output).contains("paxos " + TutorialProject.version());
       assertThat(bank.file("paxos.jar"))
-          .hasSameBinaryContentAs(sources.resolve("integration/paxos-operations/target/paxos.jar"));
+          .hasSameBinaryContentAs(sources.resolve("integration/paxos-cli/target/paxos.jar"));
     }
   }
 
@@ -130,7 +130,8 @@ class InstallingIT {
   /** Leaves out the modules with code, because the build that runs this test uses their jars. */
   private static String forThePomsOnly(String command) {
     assertThat(command).startsWith("./mvnw ");
-    return command.replace("./mvnw", "mvn -f '" + QuickStart.root() + "' -pl integration/paxos-bom -am");
+    return command.replace(
+        "./mvnw", "mvn -f '" + QuickStart.root() + "' -pl integration/paxos-bom -am");
   }
 
   private static Path installed(TutorialProject bank, String artifact, String type)

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReadmeTest {
 
   private static final Path EXAMPLE =
-      Path.of("../../paxos-examples/src/main/java/io/github/multipaxos/examples/counter/Counter.java");
+      Path.of(
+          "../../paxos-examples/src/main/java/io/github/multipaxos/examples/counter/Counter.java");
 
   @Test
   void beginsWithTheCounter() throws IOException {

@@ -95,7 +95,11 @@ final class TutorialProject implements AutoCloseable {
   void installLibrary() throws IOException {
     copyModules(localRepository());
     copy(QuickStart.root().resolve("pom.xml"), localRepository(), "paxos-parent", "pom");
-    copy(QuickStart.root().resolve("integration/paxos-bom/pom.xml"), localRepository(), "paxos-bom", "pom");
+    copy(
+        QuickStart.root().resolve("integration/paxos-bom/pom.xml"),
+        localRepository(),
+        "paxos-bom",
+        "pom");
   }
 
   private static void copy(Path file, Path repository, String artifact, String type)
@@ -157,7 +161,8 @@ final class TutorialProject implements AutoCloseable {
     assertThat(runFromPage("java -cp '" + classPath + "' Teller teller.properties"))
         .contains("bob has 30");
 
-    Files.copy(QuickStart.root().resolve("integration/paxos-operations/target/paxos.jar"), file("paxos.jar"));
+    Files.copy(
+        QuickStart.root().resolve("integration/paxos-cli/target/paxos.jar"), file("paxos.jar"));
     String ready = "node 1 of cluster bank is ready";
     assertThat(runFromPage("java -jar paxos.jar status")).contains(ready);
     assertThat(page).contains(ready);

@@ -108,8 +108,7 @@ class CodesReferenceTest {
 
   private static SortedMap<String, String> textsOf(String module, Class<?> type)
       throws IOException {
-    String file =
-        "%s/src/main/java/%s.java".formatted(module, type.getName().replace('.', '/'));
+    String file = "%s/src/main/java/%s.java".formatted(module, type.getName().replace('.', '/'));
     SortedMap<String, String> texts = new TreeMap<>();
     CONSTANT
         .matcher(Files.readString(Page.ROOT.resolve(file)))

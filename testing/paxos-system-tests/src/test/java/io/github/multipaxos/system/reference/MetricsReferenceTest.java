@@ -115,7 +115,10 @@ class MetricsReferenceTest {
 
   /** Some meters exist only in some situations, so the scrapes alone could miss one. */
   private static List<String> metersInTheSources() throws IOException {
-    return sourcesWithMeters("integration/paxos-operations", "integration/paxos-server", "integration/paxos-spring-boot-starter")
+    return sourcesWithMeters(
+            "integration/paxos-operations",
+            "integration/paxos-server",
+            "integration/paxos-spring-boot-starter")
         .stream()
         .flatMap(it -> METER.matcher(it).results())
         .map(it -> it.group(1))

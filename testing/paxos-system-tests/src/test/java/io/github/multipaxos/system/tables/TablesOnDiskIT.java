@@ -4,9 +4,9 @@ import static io.github.multipaxos.system.tables.Depot.outcome;
 import static io.github.multipaxos.system.tables.DepotCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.cli.PaxosCommand;
 import io.github.multipaxos.host.disk.Volumes;
 import io.github.multipaxos.log.tool.StoredReplica;
-import io.github.multipaxos.operations.command.PaxosCommand;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.system.tables.Depot.Op;
 import io.github.multipaxos.system.tables.DepotCluster.Member;

@@ -2,7 +2,7 @@ package io.github.multipaxos.system.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.operations.command.PaxosCommand;
+import io.github.multipaxos.cli.PaxosCommand;
 import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.system.tables.Depot.Op;
 import io.github.multipaxos.testkit.process.Jvm;

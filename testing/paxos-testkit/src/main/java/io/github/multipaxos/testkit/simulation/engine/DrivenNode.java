@@ -317,6 +317,7 @@ public final class DrivenNode {
 
   private void iterate(boolean isTick) {
     SteppedNode<?, ?> running = stepped();
+    paySpent(); // The cost of a restore must not advance the clock of the protocol.
     if (!running.mustShutDown() && (isTick || running.hasEvents())) {
       running.runOnce();
     }

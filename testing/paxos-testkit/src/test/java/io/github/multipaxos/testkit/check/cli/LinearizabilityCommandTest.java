@@ -234,7 +234,8 @@ class LinearizabilityCommandTest {
   void findsTheViolationWithTheCommandOfItsPage() throws IOException {
     String page = Files.readString(Path.of("../../docs/contribute/histories.md"));
     Matcher command =
-        Pattern.compile("java -jar testing/paxos-testkit/target/linearizability.jar (.*)").matcher(page);
+        Pattern.compile("java -jar testing/paxos-testkit/target/linearizability.jar (.*)")
+            .matcher(page);
     assertThat(command.find()).isTrue();
 
     int exit = run(command.group(1).replace("testing/paxos-testkit/", "").split(" "));

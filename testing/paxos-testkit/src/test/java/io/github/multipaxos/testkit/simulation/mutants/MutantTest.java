@@ -49,7 +49,8 @@ class MutantTest {
       String file =
           "src/test/java/io/github/multipaxos/host/" + name[0].replace('.', '/') + ".java";
       Path ofHost = ROOT.resolve("services/paxos-host").resolve(file);
-      Path test = Files.exists(ofHost) ? ofHost : ROOT.resolve("integration/paxos-operations").resolve(file);
+      Path test =
+          Files.exists(ofHost) ? ofHost : ROOT.resolve("integration/paxos-cli").resolve(file);
       assertThat(Files.readString(test)).as(mutant.name()).contains("void " + name[1] + "(");
     }
   }
