@@ -10,14 +10,14 @@ module io.github.multipaxos.core {
       io.github.multipaxos.log;
   exports io.github.multipaxos.concurrent to
       io.github.multipaxos.host,
-      io.github.multipaxos.log,
-      io.github.multipaxos.testkit,
-      io.github.multipaxos.transport.netty;
+      io.github.multipaxos.log;
   exports io.github.multipaxos.failure to
       io.github.multipaxos.client,
       io.github.multipaxos.codec,
+      io.github.multipaxos.commit,
       io.github.multipaxos.replica,
-      io.github.multipaxos.tables.rocksdb;
+      io.github.multipaxos.tables.rocksdb,
+      io.github.multipaxos.testkit;
   exports io.github.multipaxos.files to
       io.github.multipaxos.cli,
       io.github.multipaxos.host,
@@ -28,7 +28,6 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.logging to
       io.github.multipaxos.cli,
       io.github.multipaxos.client,
-      io.github.multipaxos.codec,
       io.github.multipaxos.commit,
       io.github.multipaxos.coordination,
       io.github.multipaxos.host,
@@ -93,9 +92,13 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.record;
   exports io.github.multipaxos.register;
   exports io.github.multipaxos.retry to
+      io.github.multipaxos.cli,
       io.github.multipaxos.client,
+      io.github.multipaxos.commit,
       io.github.multipaxos.coordination,
-      io.github.multipaxos.replica;
+      io.github.multipaxos.host,
+      io.github.multipaxos.replica,
+      io.github.multipaxos.spring;
   exports io.github.multipaxos.session;
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;

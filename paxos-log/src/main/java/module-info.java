@@ -8,8 +8,8 @@ module io.github.multipaxos.log {
 
   exports io.github.multipaxos.log;
   exports io.github.multipaxos.log.file to
-      io.github.multipaxos.host,
       io.github.multipaxos.cli,
+      io.github.multipaxos.host,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.format to
       io.github.multipaxos.cli;
@@ -25,13 +25,12 @@ module io.github.multipaxos.log {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.shared to
       io.github.multipaxos.host,
-      io.github.multipaxos.spring,
-      io.github.multipaxos.testkit;
+      io.github.multipaxos.spring;
   exports io.github.multipaxos.log.snapshot to
       io.github.multipaxos.cli;
   exports io.github.multipaxos.log.tool to
-      io.github.multipaxos.host,
       io.github.multipaxos.cli,
+      io.github.multipaxos.host,
       io.github.multipaxos.replica,
       io.github.multipaxos.testkit;
 }

@@ -14,14 +14,13 @@ module io.github.multipaxos.transport.netty {
   requires static org.jspecify;
 
   exports io.github.multipaxos.transport.netty;
-  exports io.github.multipaxos.transport.netty.tls;
   exports io.github.multipaxos.transport.netty.handshake to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.transport.netty.loop to
       io.github.multipaxos.client;
   exports io.github.multipaxos.transport.netty.shared to
-      io.github.multipaxos.host,
-      io.github.multipaxos.testkit;
+      io.github.multipaxos.host;
+  exports io.github.multipaxos.transport.netty.tls;
   exports io.github.multipaxos.transport.netty.wire to
       io.github.multipaxos.testkit;
 }

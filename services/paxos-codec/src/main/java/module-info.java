@@ -7,10 +7,10 @@ module io.github.multipaxos.codec {
 
   exports io.github.multipaxos.codec;
   exports io.github.multipaxos.table;
-  exports io.github.multipaxos.table.index;
   exports io.github.multipaxos.table.format to
       io.github.multipaxos.replica,
       io.github.multipaxos.tables.rocksdb;
+  exports io.github.multipaxos.table.index;
   exports io.github.multipaxos.table.schema to
       io.github.multipaxos.replica;
 }

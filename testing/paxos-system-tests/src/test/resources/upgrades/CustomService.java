@@ -64,11 +64,11 @@ public class CustomService implements AutoCloseable {
       Check.that("it is denied", denied.isDenied());
       var rejected =
           Check.fails("a large query", RejectedException.class, () -> client.query("large").join());
-      Check.equal("its reason", RejectionReason.TOO_LARGE, rejected.reason());
+      Check.equal("its code", "TOO_LARGE", rejected.code());
       var unknown =
           Check.fails(
               "a large result", OutcomeUnknownException.class, () -> client.exec("large").join());
-      Check.equal("its reason", "RESULT_LOST", unknown.reason().name());
+      Check.equal("its code", "RESULT_LOST", unknown.code());
       Check.equal("the note", "large", client.query("note").join().value());
       return List.of(invalid, denied, rejected, unknown);
     }

@@ -58,7 +58,7 @@ import java.util.Locale;
  *     single larger command gets a slot of its own
  * @param maxCommandBytes the maximum size of an encoded command, in bytes
  * @param maxPendingOperations the maximum number of this node's proposals and reads in flight;
- *     further ones are rejected as {@link RejectionReason#OVERLOADED}
+ *     further ones are rejected as {@link ErrorCodes#OVERLOADED}
  * @param maxPendingBytes the maximum size of this node's commands in flight, in bytes
  * @param inboxBytes how many bytes of messages from peers may be queued before the node stops
  *     reading from the network (back-pressure)

@@ -1,45 +1,62 @@
 package io.github.multipaxos;
 
+import io.github.multipaxos.failure.Codes;
+import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when an operation did not succeed. The two subclasses tell whether the command was
- * applied: after a {@link RejectedException} it certainly was not, after an {@link
- * OutcomeUnknownException} it may have been. The {@link #code} says what happened.
+ * The failure of a request. It is of one of three classes:
+ *
+ * <ul>
+ *   <li>After a {@link RejectedException}, the cluster has not taken the request, and a retry is
+ *       safe.
+ *   <li>After a {@code RefusedException} of paxos-client, the request itself was found wrong, and
+ *       has had no effect.
+ *   <li>After an {@link OutcomeUnknownException}, the command may have been applied.
+ * </ul>
+ *
+ * <p>An operation that returns a future reports every failure of its request through that future.
+ * If the function that you pass to {@code read} throws an exception, the future fails with that
+ * one.
  */
-public abstract sealed class PaxosException extends RuntimeException implements Coded
-    permits RejectedException, OutcomeUnknownException {
+public abstract class PaxosException extends RuntimeException {
+  private static final long serialVersionUID = 2L;
 
-  private static final long serialVersionUID = 1L;
-
-  /** Null if the name of the reason is the code. */
-  private final @Nullable String ownCode;
+  private final String code;
+  private final @Nullable Duration retryAfter;
 
   /**
    * Creates an exception without a stack trace, because thousands of operations may fail at once.
+   *
+   * @throws IllegalArgumentException unless the code has 1 to 64 ASCII letters, digits, {@code _},
+   *     {@code .} and {@code -}
    */
-  PaxosException(
-      @Nullable String message, @Nullable String code, Enum<?> reason, @Nullable Throwable cause) {
+  protected PaxosException(
+      String code,
+      @Nullable String message,
+      @Nullable Duration retryAfter,
+      @Nullable Throwable cause) {
     super(message, cause, false, false);
-    this.ownCode = code == null || code.equals(reason.name()) ? null : Coded.checked(code);
+    this.code = Codes.checked(code);
+    this.retryAfter = retryAfter;
+  }
+
+  /** Returns what happened: one of the {@link ErrorCodes}, or a code of the application. */
+  public final String code() {
+    return code;
+  }
+
+  /** Returns whether the command may have been applied, or may still be. */
+  public final boolean mayBeApplied() {
+    return this instanceof OutcomeUnknownException;
   }
 
   /**
-   * Returns what happened: a code such as those of {@link ErrorCodes}, or else the name of the
-   * reason. If the two differ, the reason is the one whose advice is safe for a program that does
-   * not know the code.
+   * Returns how long to wait before a retry; empty unless waiting is expected to resolve the
+   * problem. An earlier retry would only add load.
    */
-  @Override
-  public String code() {
-    return ownCode == null ? reasonName() : ownCode;
-  }
-
-  abstract String reasonName();
-
-  static @Nullable String ownCodeOf(@Nullable Throwable failure) {
-    if (failure instanceof PaxosException known) {
-      return known.ownCode;
-    }
-    return failure instanceof Coded coded ? coded.code() : null;
+  public final Optional<Duration> retryAfter() {
+    return Optional.ofNullable(retryAfter);
   }
 }

@@ -141,8 +141,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * machine and never leads. With a witness on a small machine at a third site, a cluster in two
    * data centres survives the loss of any one site. A witness needs no application code.
    *
-   * <p>A witness rejects proposals and reads with {@link RejectionReason#WITNESS}. It needs as much
-   * disk space as the other members, because it also keeps their snapshots. Start it with {@link
+   * <p>A witness rejects proposals and reads with {@link ErrorCodes#WITNESS}. It needs as much disk
+   * space as the other members, because it also keeps their snapshots. Start it with {@link
    * Builder#joinsAs}, and add it with {@link MembershipEdit#addWitness}.
    *
    * @param <C> the command type; any type works, because a witness applies no commands
@@ -170,13 +170,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * and with an {@link OutcomeUnknownException} if it may have been applied or may still be
    * applied. The future fails with no other exception, and completes within a tick of the timeout;
    * while the protocol thread is stuck or the state machine busy, within three ticks and 0.2
-   * seconds. A codec exception is thrown directly by this method, a refusal as an {@link
-   * InvalidCommandException}. The library retries until the timeout, across leader changes, and
-   * applies the command at most once.
+   * seconds. A command that is null or cannot be encoded is rejected as {@link ErrorCodes#INVALID}.
+   * The library retries until the timeout, across leader changes, and applies the command at most
+   * once.
    *
    * <p>Under more load than the cluster can take, commands wait on this node. One that cannot
-   * finish in time is rejected as {@link RejectionReason#OVERLOADED}, which is safe to retry after
-   * a pause.
+   * finish in time is rejected as {@link ErrorCodes#OVERLOADED}, which is safe to retry after a
+   * pause.
    *
    * @param command the command; encoded before this method returns
    * @param timeout how long to wait for the result

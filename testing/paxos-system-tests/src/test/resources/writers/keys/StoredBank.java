@@ -43,7 +43,7 @@ public class StoredBank {
       List<String> outcomes = new ArrayList<>();
       for (String round : rounds) outcomes.addAll(it.sendRound(round));
       Check.equal("the outcomes" + host, first, outcomes);
-      Check.equal("another command with a stored key", "refused KEY_REUSED", it.send("a:deposit", new Bank.Deposit("ann-a", 51)));
+      Check.equal("another command with a stored key", "KEY_USED", it.send("a:deposit", new Bank.Deposit("ann-a", 51)));
       Check.equal("after the repeats, the state" + host, lines, it.lines());
     }
 

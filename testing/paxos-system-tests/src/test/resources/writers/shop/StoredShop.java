@@ -52,7 +52,7 @@ public class StoredShop {
     List<String> outcomes = new ArrayList<>();
     for (String round : rounds) outcomes.addAll(it.sendRound(round));
     Check.equal("the outcomes" + host, Files.readAllLines(root.resolve("outcomes.txt")).subList(0, 5 * rounds.length), outcomes);
-    Check.equal("another command with a stored key", "refused KEY_REUSED", it.send("a:short receipt", new Shop.Buy("tea-a", 2)));
+    Check.equal("another command with a stored key", "KEY_USED", it.send("a:short receipt", new Shop.Buy("tea-a", 2)));
     Check.equal("after the repeats, the state" + host, lines, it.lines());
   }
 

@@ -1,15 +1,14 @@
 package io.github.multipaxos.register;
 
-import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.RetryTimer;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -67,14 +66,10 @@ final class ClaimPolicy implements RetryPolicy {
   }
 
   private static boolean isRetriable(PaxosException failure) {
-    if (failure instanceof OutcomeUnknownException unknown) {
-      return switch (unknown.reason()) {
-        case LEADER_CHANGED, RESULT_LOST -> true; // repeating the claim returns the value
-        case DEADLINE, STOPPED, NO_SESSION, MEMBERS_CHANGED -> false;
-      };
-    }
-    return failure instanceof RejectedException rejected
-        && rejected.reason() == RejectionReason.OVERLOADED;
+    // Repeating the claim returns the value.
+    return failure.mayBeApplied()
+        ? Set.of(ErrorCodes.LEADER_CHANGED, ErrorCodes.RESULT_LOST).contains(failure.code())
+        : Retry.isOverload(failure);
   }
 
   @Override
@@ -83,7 +78,7 @@ final class ClaimPolicy implements RetryPolicy {
   }
 
   @Override
-  public boolean meansStopped(RejectionReason reason) {
-    return reason == RejectionReason.STOPPED;
+  public boolean meansStopped(String code) {
+    return code.equals(ErrorCodes.STOPPED);
   }
 }

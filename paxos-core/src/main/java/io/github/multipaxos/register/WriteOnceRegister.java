@@ -2,15 +2,16 @@ package io.github.multipaxos.register;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
-import io.github.multipaxos.InvalidCommandException;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.RetryTimer;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
@@ -113,7 +114,12 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
    */
   public CompletableFuture<V> decide(String key, V value, Duration timeout) {
     KeyEncoding.check(key);
-    Claim claim = new Claim(key, Bytes.wrap(InvalidCommandException.encodeOrThrow(codec, value)));
+    Claim claim;
+    try {
+      claim = new Claim(key, Bytes.wrap(Failures.encode(codec, value)));
+    } catch (PaxosException e) {
+      return CompletableFuture.failedFuture(e);
+    }
     if (claim.value().size() > VALUE_BYTES_LIMIT) {
       return CompletableFuture.failedFuture(tooLarge(claim));
     }
@@ -131,7 +137,7 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
 
   private static RejectedException tooLarge(Claim claim) {
     return new RejectedException(
-        RejectionReason.TOO_LARGE,
+        ErrorCodes.TOO_LARGE,
         "value for key "
             + claim.key()
             + " has "

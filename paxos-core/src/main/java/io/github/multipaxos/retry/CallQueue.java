@@ -1,8 +1,8 @@
 package io.github.multipaxos.retry;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -242,13 +242,13 @@ public final class CallQueue {
     RuntimeException why =
         shedding.onLate(call.timeoutNanos, nowNanos)
             ? overloaded()
-            : new RejectedException(RejectionReason.DEADLINE, timedOut.get());
+            : new RejectedException(ErrorCodes.DEADLINE, timedOut.get());
     return () -> call.reject(why);
   }
 
   private static RejectedException overloaded() {
     return new RejectedException(
-        RejectionReason.OVERLOADED,
+        ErrorCodes.OVERLOADED,
         "more requests wait than can finish in time, and this one was not sent; retry after a pause",
         Duration.ofNanos(Shedding.SHORT_WAIT_NANOS));
   }

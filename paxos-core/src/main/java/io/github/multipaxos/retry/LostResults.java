@@ -2,7 +2,6 @@ package io.github.multipaxos.retry;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.UnknownOutcomeReason;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
@@ -68,8 +67,7 @@ public final class LostResults {
   /** Returns the failure of a command that was applied, with the problem of its result. */
   public static OutcomeUnknownException failure(String problem) {
     return new OutcomeUnknownException(
-            UnknownOutcomeReason.RESULT_LOST, "the command was applied, but " + problem)
-        .withCode(ErrorCodes.CODEC_FAILED);
+        ErrorCodes.CODEC_FAILED, "the command was applied, but " + problem);
   }
 
   private static void forgetUnused() {

@@ -4,8 +4,6 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -116,7 +114,7 @@ public final class Retry<T> {
 
   /** Returns whether a failure says that the member has too much to do. */
   public static boolean isOverload(Throwable failure) {
-    return failure instanceof RejectedException it && it.reason() == RejectionReason.OVERLOADED;
+    return Failures.isRejected(failure, ErrorCodes.OVERLOADED);
   }
 
   private void resume(PaxosException last) {
@@ -141,12 +139,10 @@ public final class Retry<T> {
 
   private OutcomeUnknownException unknown(RejectedException last) {
     return new OutcomeUnknownException(
-            policy.meansStopped(last.reason())
-                ? UnknownOutcomeReason.STOPPED
-                : UnknownOutcomeReason.DEADLINE,
-            "an earlier attempt may have been applied; the last attempt was rejected: "
-                + last.getMessage())
-        .withCodeOf(last);
+        Failures.exactCode(
+            last, policy.meansStopped(last.code()) ? ErrorCodes.STOPPED : ErrorCodes.DEADLINE),
+        "an earlier attempt may have been applied; the last attempt was rejected: "
+            + last.getMessage());
   }
 
   private long leftNanos() {

@@ -2,7 +2,6 @@ package io.github.multipaxos.retry;
 
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -35,5 +34,5 @@ public interface RetryPolicy {
   boolean isTooLate(long leftNanos);
 
   /** Returns whether the caller is told that the node has stopped, not that the time is up. */
-  boolean meansStopped(RejectionReason reason);
+  boolean meansStopped(String code);
 }

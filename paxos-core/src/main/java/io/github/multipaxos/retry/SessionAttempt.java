@@ -1,7 +1,7 @@
 package io.github.multipaxos.retry;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.UnknownOutcomeReason;
 import java.util.concurrent.CompletionException;
 
 /** Says what the failure of a proposal means for the command of a session that it carried. */
@@ -17,9 +17,9 @@ public final class SessionAttempt {
     Throwable cause =
         ofProposal instanceof CompletionException ? ofProposal.getCause() : ofProposal;
     return cause instanceof OutcomeUnknownException unknown
-            && unknown.code().equals(UnknownOutcomeReason.RESULT_LOST.name())
+            && unknown.code().equals(ErrorCodes.RESULT_LOST)
         ? new OutcomeUnknownException(
-            UnknownOutcomeReason.DEADLINE,
+            ErrorCodes.DEADLINE,
             "the command may have been applied; the node caught up from a snapshot or had no room,"
                 + " and lacks the reply of the session")
         : ofProposal;

@@ -1,13 +1,13 @@
 package io.github.multipaxos.session;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.failure.NotSkippable;
 import io.github.multipaxos.wrapper.Rerun;
 
 /**
  * Says that application code has thrown while it did not work on the command at hand. Skipping that
  * command would not help, and would refuse one that an earlier attempt may have applied.
  */
-final class UpkeepFailure extends IllegalStateException implements Coded {
+final class UpkeepFailure extends IllegalStateException implements NotSkippable {
 
   private static final long serialVersionUID = 1L;
 
@@ -23,11 +23,5 @@ final class UpkeepFailure extends IllegalStateException implements Coded {
       throw rerun;
     }
     return new UpkeepFailure(where, cause);
-  }
-
-  /** The node knows this code, but not this class. No caller gets it. */
-  @Override
-  public String code() {
-    return "NOT_SKIPPABLE";
   }
 }

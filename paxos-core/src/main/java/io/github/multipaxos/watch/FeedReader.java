@@ -1,7 +1,7 @@
 package io.github.multipaxos.watch;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -42,7 +42,7 @@ public final class FeedReader<E> implements AutoCloseable {
   public @Nullable Update<E> poll(Predicate<? super E> hasRoom) {
     String stopped = ring.stopped();
     if (stopped != null) {
-      throw new RejectedException(RejectionReason.STOPPED, stopped);
+      throw new RejectedException(ErrorCodes.STOPPED, stopped);
     }
     Ring.Found<E> found = isWithinSlot() ? ring.again(toldThrough) : ring.next(cursor);
     for (; found != null; found = ring.next(cursor)) {

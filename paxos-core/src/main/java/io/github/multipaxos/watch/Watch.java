@@ -1,7 +1,7 @@
 package io.github.multipaxos.watch;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -126,7 +126,7 @@ final class Watch<E> implements Flow.Subscription {
   private boolean deliverNext() {
     String stopped = ring.stopped();
     RuntimeException failure =
-        stopped == null ? misuse : new RejectedException(RejectionReason.STOPPED, stopped);
+        stopped == null ? misuse : new RejectedException(ErrorCodes.STOPPED, stopped);
     if (failure != null) {
       fail(failure);
     }

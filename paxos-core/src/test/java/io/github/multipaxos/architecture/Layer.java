@@ -24,7 +24,7 @@ enum Layer {
   /** The times of requests, which the statistics of the API carry. */
   TIMING("timing", "logging"),
   /** The API for applications: the root package, except for the entry class. */
-  API("", "model", "spi", "text", "files", "timing"),
+  API("", "model", "spi", "text", "files", "timing", "failure"),
   /** Feeds, which a state machine fills and the node drives. */
   WATCH("watch", "", "failure", "logging"),
   /** Runs the tasks of leaders. */
@@ -71,7 +71,7 @@ enum Layer {
    * A decorator of the state machine. The node layer does not use it, and it does not use the node
    * layer.
    */
-  SESSION("session", "model", "", "text", "logging", "retry", "wrapper"),
+  SESSION("session", "model", "", "text", "logging", "retry", "wrapper", "failure"),
   /**
    * The clients of sessions, with the clock and the timer that the replicated sessions do not have.
    */

@@ -30,7 +30,7 @@ class MessageTextTest {
           Map.entry("TlsAlert.java", 1L),
           Map.entry("TlsFailure.java", 1L),
           // Words of released servers, which are part of the wire format.
-          Map.entry("ApplyFailure.java", 2L),
+          Map.entry("ApplyFailure.java", 1L),
           Map.entry("Messages.java", 1L),
           Map.entry("ProgressText.java", 2L),
           // Format 1 of a saved release marks a failed command only by these words.

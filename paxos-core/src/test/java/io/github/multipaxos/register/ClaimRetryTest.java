@@ -2,18 +2,17 @@ package io.github.multipaxos.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClaimRetryTest {
 
@@ -42,11 +41,11 @@ class ClaimRetryTest {
     return attempts.get(attempts.size() - 1);
   }
 
-  private void failLatest(UnknownOutcomeReason reason) {
+  private void failLatest(String reason) {
     latest().completeExceptionally(new OutcomeUnknownException(reason, "it is " + reason));
   }
 
-  private void failLatest(RejectionReason reason) {
+  private void rejectLatest(String reason) {
     latest().completeExceptionally(new RejectedException(reason, "it is " + reason));
   }
 
@@ -56,14 +55,14 @@ class ClaimRetryTest {
     return answer.handle((value, failure) -> failure).join();
   }
 
-  private UnknownOutcomeReason unknown() {
+  private String unknown() {
     assertThat(failure()).isInstanceOf(OutcomeUnknownException.class);
-    return ((OutcomeUnknownException) failure()).reason();
+    return ((OutcomeUnknownException) failure()).code();
   }
 
-  private RejectionReason rejected() {
+  private String rejected() {
     assertThat(failure()).isInstanceOf(RejectedException.class);
-    return ((RejectedException) failure()).reason();
+    return ((RejectedException) failure()).code();
   }
 
   @Test
@@ -78,7 +77,7 @@ class ClaimRetryTest {
   @Test
   void retriesWithTheRemainingTimeWhenTheLeaderWasReplaced() {
     clock.pass(millis(300));
-    failLatest(UnknownOutcomeReason.LEADER_CHANGED);
+    failLatest(ErrorCodes.LEADER_CHANGED);
     assertThat(attempts).hasSize(1);
 
     clock.endPause();
@@ -91,7 +90,7 @@ class ClaimRetryTest {
   @Test
   void backsOffWhileTheNodeIsOverloaded() {
     for (int i = 0; i < 4; i++) {
-      failLatest(RejectionReason.OVERLOADED);
+      rejectLatest(ErrorCodes.OVERLOADED);
       clock.endPause();
     }
     latest().complete("7");
@@ -101,20 +100,31 @@ class ClaimRetryTest {
   }
 
   @ParameterizedTest
-  @EnumSource(value = RejectionReason.class, mode = EnumSource.Mode.EXCLUDE, names = "OVERLOADED")
-  void doesNotRetryAPermanentRejection(RejectionReason reason) {
-    failLatest(reason);
+  @ValueSource(
+      strings = {
+        "TOO_LARGE",
+        "DEADLINE",
+        "STORAGE",
+        "NOT_LEADING",
+        "TARGET_BEHIND",
+        "NO_QUORUM",
+        "WITNESS",
+        "MEMBERS_UNCHANGED",
+        "REMOVED",
+        "NO_SESSION",
+        "INSIDE_STATE_MACHINE",
+        "STOPPED"
+      })
+  void doesNotRetryAPermanentRejection(String reason) {
+    rejectLatest(reason);
 
     assertThat(rejected()).isEqualTo(reason);
     assertThat(clock.isPausing()).isFalse();
   }
 
   @ParameterizedTest
-  @EnumSource(
-      value = UnknownOutcomeReason.class,
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {"LEADER_CHANGED", "RESULT_LOST"})
-  void doesNotRetryWhenTimeIsUpOrTheNodeIsClosed(UnknownOutcomeReason reason) {
+  @ValueSource(strings = {"DEADLINE", "MEMBERS_CHANGED", "NO_SESSION", "STOPPED"})
+  void doesNotRetryWhenTimeIsUpOrTheNodeIsClosed(String reason) {
     failLatest(reason);
 
     assertThat(unknown()).isEqualTo(reason);
@@ -123,11 +133,11 @@ class ClaimRetryTest {
 
   @Test
   void reportsUnknownIfAnEarlierAttemptMayHaveBeenApplied() {
-    failLatest(UnknownOutcomeReason.LEADER_CHANGED);
+    failLatest(ErrorCodes.LEADER_CHANGED);
     clock.endPause();
-    failLatest(RejectionReason.DEADLINE);
+    rejectLatest(ErrorCodes.DEADLINE);
 
-    assertThat(unknown()).isEqualTo(UnknownOutcomeReason.DEADLINE);
+    assertThat(unknown()).isEqualTo(ErrorCodes.DEADLINE);
     assertThat(failure())
         .hasMessage(
             "an earlier attempt may have been applied; the last attempt was rejected:"
@@ -136,22 +146,22 @@ class ClaimRetryTest {
 
   @Test
   void reportsUnknownIfAnAttemptBeforeClosingMayHaveBeenApplied() {
-    failLatest(UnknownOutcomeReason.LEADER_CHANGED);
+    failLatest(ErrorCodes.LEADER_CHANGED);
     clock.endPause();
-    failLatest(RejectionReason.OVERLOADED);
+    rejectLatest(ErrorCodes.OVERLOADED);
     clock.endPause();
-    failLatest(RejectionReason.STOPPED);
+    rejectLatest(ErrorCodes.STOPPED);
 
-    assertThat(unknown()).isEqualTo(UnknownOutcomeReason.STOPPED);
+    assertThat(unknown()).isEqualTo(ErrorCodes.STOPPED);
   }
 
   @Test
   void givesUpWithTheLastFailureWhenTimeIsUp() {
     clock.pass(millis(990));
-    failLatest(RejectionReason.OVERLOADED);
+    rejectLatest(ErrorCodes.OVERLOADED);
     clock.endPause();
 
-    assertThat(rejected()).isEqualTo(RejectionReason.OVERLOADED);
+    assertThat(rejected()).isEqualTo(ErrorCodes.OVERLOADED);
     assertThat(attempts).hasSize(1);
     assertThat(clock.timer()).containsExactly(millis(10));
   }
@@ -159,15 +169,15 @@ class ClaimRetryTest {
   @Test
   void givesUpAtOnceWhenTheFailureComesLate() {
     clock.pass(millis(1001));
-    failLatest(UnknownOutcomeReason.LEADER_CHANGED);
+    failLatest(ErrorCodes.LEADER_CHANGED);
 
-    assertThat(unknown()).isEqualTo(UnknownOutcomeReason.LEADER_CHANGED);
+    assertThat(unknown()).isEqualTo(ErrorCodes.LEADER_CHANGED);
     assertThat(clock.isPausing()).isFalse();
   }
 
   @Test
   void stopsRetryingWhenTheFutureIsCancelled() {
-    failLatest(RejectionReason.OVERLOADED);
+    rejectLatest(ErrorCodes.OVERLOADED);
     answer.cancel(false);
     clock.endPause();
 

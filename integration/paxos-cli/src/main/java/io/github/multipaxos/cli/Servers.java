@@ -1,17 +1,16 @@
 package io.github.multipaxos.cli;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.cli.file.FileCommands;
 import io.github.multipaxos.cli.file.FileCommands.Failure;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.coordination.Coordination;
-import io.github.multipaxos.coordination.NotHeldException;
 import io.github.multipaxos.coordination.machine.CoordinationService;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.text.Secret;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -233,11 +232,11 @@ final class Servers {
                 "upgrade all members first",
                 "upgrade all members, then run 'paxos members upgrade'")
             .replace("give the client TLS", "add --tls-ca-cert-file");
-    if (cause instanceof NotHeldException) {
+    if (Failures.codeOf(cause).equals(ErrorCodes.NOT_HELD)) {
       return new Failure(ServiceCommand.LOST, message);
-    } else if (cause instanceof Coded coded && coded.code().equals(ClientCodes.TOO_MANY_WATCHES)) {
+    } else if (Failures.codeOf(cause).equals(ErrorCodes.TOO_MANY_WATCHES)) {
       return new Failure(Endpoint.REJECTED, message);
-    } else if (cause instanceof Coded coded && coded.code().equals(ClientCodes.NO_GROUP)) {
+    } else if (Failures.codeOf(cause).equals(ErrorCodes.NO_GROUP)) {
       return new Failure(FileCommands.USAGE, message + "; check --group or " + GROUP);
     } else if (cause instanceof RefusedException refused) {
       return refused.isDenied()
@@ -251,11 +250,14 @@ final class Servers {
     } else if (cause instanceof OutcomeUnknownException) {
       return new Failure(
           Endpoint.UNKNOWN, "the outcome is unknown, so look before you retry: " + message);
-    } else if (cause instanceof Coded coded && coded.code().equals(ClientCodes.OTHER_CLUSTER)) {
+    } else if (Failures.codeOf(cause).equals(ErrorCodes.OTHER_CLUSTER)) {
       return new Failure(Endpoint.REJECTED, message);
     } else if (cause instanceof RejectedException rejected) {
-      return switch (rejected.reason()) {
-        case OVERLOADED, TOO_LARGE, STORAGE, MEMBERS_UNCHANGED ->
+      return switch (Failures.groupOf(rejected)) {
+        case ErrorCodes.OVERLOADED,
+            ErrorCodes.TOO_LARGE,
+            ErrorCodes.STORAGE,
+            ErrorCodes.MEMBERS_UNCHANGED ->
             new Failure(Endpoint.REJECTED, message);
         default ->
             new Failure(

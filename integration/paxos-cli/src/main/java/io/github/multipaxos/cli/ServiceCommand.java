@@ -1,6 +1,6 @@
 package io.github.multipaxos.cli;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.cli.file.FileCommands;
 import io.github.multipaxos.cli.file.FileCommands.Failure;
 import io.github.multipaxos.client.ClientOptions;
@@ -78,7 +78,7 @@ abstract class ServiceCommand implements Callable<Integer> {
 
   private void report(Failure failure) {
     String message = String.valueOf(failure.getMessage());
-    if (failure.getCause() instanceof Coded coded
+    if (failure.getCause() instanceof PaxosException coded
         && commandLine().getParseResult().hasMatchedOption("--json")) {
       err().println(Json.of(new TreeMap<>(Map.of("code", coded.code(), "message", message))));
       err().flush();

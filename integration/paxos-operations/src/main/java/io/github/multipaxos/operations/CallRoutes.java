@@ -1,9 +1,8 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.json.PlainJson;
 import io.github.multipaxos.port.CallSource;
@@ -223,8 +222,8 @@ final class CallRoutes {
     if (!exchange.reserve(bytes, type.isCommand())) {
       String message = "too many large answers wait for their clients";
       throw type.isCommand()
-          ? new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, message)
-          : new RejectedException(RejectionReason.OVERLOADED, message);
+          ? new OutcomeUnknownException(ErrorCodes.RESULT_LOST, message)
+          : new RejectedException(ErrorCodes.OVERLOADED, message);
     }
   }
 

@@ -136,15 +136,15 @@ final class DurationMetrics implements NodeTimings {
       if (failure == null) {
         return success;
       } else if (failure instanceof RejectedException rejected) {
-        return failed("rejected", rejected.reason());
+        return failed("rejected", rejected.code());
       } else if (failure instanceof OutcomeUnknownException unknown) {
-        return failed("unknown", unknown.reason());
+        return failed("unknown", unknown.code());
       }
       return failures.computeIfAbsent("failed", it -> with("failed", "exception"));
     }
 
-    private Timer failed(String outcome, Enum<?> reason) {
-      String tag = reason.name().toLowerCase(Locale.ROOT);
+    private Timer failed(String outcome, String code) {
+      String tag = code.toLowerCase(Locale.ROOT);
       return failures.computeIfAbsent(outcome + " " + tag, it -> with(outcome, tag));
     }
 

@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.text.TextFile;
 import java.io.IOException;
@@ -151,7 +151,7 @@ final class OperatorRequests {
     return new HttpResult(
         status,
         cause.getMessage() == null ? cause.toString() : cause.getMessage(),
-        cause instanceof Coded coded ? Optional.of(coded.code()) : Optional.empty());
+        cause instanceof PaxosException coded ? Optional.of(coded.code()) : Optional.empty());
   }
 
   private static void answer(Exchange exchange, HttpResult outcome) {

@@ -3,11 +3,10 @@ package io.github.multipaxos.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.NotHeldException;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -50,18 +49,17 @@ class ApplicationTest {
   private static final Map<String, RuntimeException> FAILURES =
       Map.of(
           "rejected",
-          new RejectedException(RejectionReason.OVERLOADED, "host-a", Duration.ofMillis(2500)),
+          new RejectedException(ErrorCodes.OVERLOADED, "host-a", Duration.ofMillis(2500)),
           "against",
-          new RejectedException(RejectionReason.MEMBERS_UNCHANGED, "host-a")
-              .withCode("VOTED_AGAINST"),
+          new RejectedException(ErrorCodes.MEMBERS_UNCHANGED, "host-a").withCode("VOTED_AGAINST"),
           "removed",
-          new RejectedException(RejectionReason.REMOVED, "host-a"),
+          new RejectedException(ErrorCodes.REMOVED, "host-a"),
           "applied",
-          new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, "host-a"),
+          new OutcomeUnknownException(ErrorCodes.RESULT_LOST, "host-a"),
           "large",
-          new RejectedException(RejectionReason.TOO_LARGE, "host-a"),
+          new RejectedException(ErrorCodes.TOO_LARGE, "host-a"),
           "unknown",
-          new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "host-a"),
+          new OutcomeUnknownException(ErrorCodes.DEADLINE, "host-a"),
           "invalid",
           RefusedException.invalid("no such seat"),
           "denied",

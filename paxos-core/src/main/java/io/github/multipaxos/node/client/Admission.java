@@ -1,9 +1,10 @@
 package io.github.multipaxos.node.client;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.retry.DelayEstimator;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.Shedding;
 import io.github.multipaxos.retry.WaitingLine;
 import java.util.List;
@@ -78,7 +79,9 @@ final class Admission {
 
   /** Reports a refusal by the limits of size, which a long queue reaches before its timeouts. */
   void onRefusal(RejectedException refusal, long timeoutNanos) {
-    if (refusal.reason() == RejectionReason.OVERLOADED && !isEmpty() && window.isSaturated()) {
+    if (Failures.groupOf(refusal).equals(ErrorCodes.OVERLOADED)
+        && !isEmpty()
+        && window.isSaturated()) {
       shedding.onLate(timeoutNanos, clock.getAsLong());
     }
   }

@@ -1,10 +1,10 @@
 package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
@@ -44,7 +44,7 @@ public final class Admissions {
     this.ticks = ticks;
     RejectedException shed = // has no stack trace, so one serves all
         new RejectedException(
-            RejectionReason.OVERLOADED,
+            ErrorCodes.OVERLOADED,
             "the node is offered more than it can finish in time, and has not sent this operation;"
                 + " retry after a pause",
             config.heartbeat());

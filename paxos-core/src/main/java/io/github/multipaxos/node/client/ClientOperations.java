@@ -2,14 +2,12 @@ package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
-import io.github.multipaxos.InvalidCommandException;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
@@ -23,9 +21,9 @@ import io.github.multipaxos.node.observe.Stopwatch;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.Outcome;
+import io.github.multipaxos.retry.Failures;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -149,12 +147,16 @@ public final class ClientOperations<C, R> {
       return rejected(proposalEnds, memberStatus.removed());
     }
     Duration timeout = bounded(wanted);
-    Objects.requireNonNull(command, "propose(…) needs a command, which is null");
     Admission admission = admissions.commands();
     if (!isUrgent && admission.sheds(timeout.toNanos())) { // before the work of encoding
       return rejected(proposalEnds, admissions.overloaded());
     }
-    byte[] payload = InvalidCommandException.encodeOrThrow(codec, command);
+    byte[] payload;
+    try {
+      payload = Failures.encode(codec, command);
+    } catch (PaxosException e) {
+      return CompletableFuture.failedFuture(e);
+    }
     if (payload.length > config.maxCommandBytes()) {
       return rejected(proposalEnds, tooLarge(payload.length));
     }
@@ -213,7 +215,7 @@ public final class ClientOperations<C, R> {
   }
 
   private static RejectedException proposedInside() {
-    return new RejectedException(RejectionReason.INSIDE_STATE_MACHINE, PROPOSED_INSIDE);
+    return new RejectedException(ErrorCodes.INSIDE_STATE_MACHINE, PROPOSED_INSIDE);
   }
 
   /**
@@ -221,7 +223,7 @@ public final class ClientOperations<C, R> {
    */
   public RejectedException noStateMachine() {
     return new RejectedException(
-        RejectionReason.WITNESS,
+        ErrorCodes.WITNESS,
         "node "
             + self.node()
             + " is a witness: it votes, but has no state machine; use another member");
@@ -229,7 +231,7 @@ public final class ClientOperations<C, R> {
 
   private RejectedException tooLarge(int bytes) {
     return new RejectedException(
-        RejectionReason.TOO_LARGE,
+        ErrorCodes.TOO_LARGE,
         "the command has "
             + bytes
             + " bytes, the limit is "
@@ -348,37 +350,37 @@ public final class ClientOperations<C, R> {
       return switch (rejected.reason()) {
         case OVERLOADED ->
             new RejectedException(
-                RejectionReason.OVERLOADED,
+                ErrorCodes.OVERLOADED,
                 "the leader has too many commands in flight; retry after a pause",
                 config.retransmit());
         case DEADLINE ->
             new RejectedException(
-                RejectionReason.DEADLINE,
+                ErrorCodes.DEADLINE,
                 "the command timed out before a leader took it; " + timeoutAdvice());
         case STOPPED ->
             new RejectedException(
-                RejectionReason.STOPPED, "the node closed before a leader took the command");
+                ErrorCodes.STOPPED, "the node closed before a leader took the command");
       };
     }
     return switch (((Outcome.Unknown) outcome).reason()) {
       case DEADLINE ->
           new OutcomeUnknownException(
-              UnknownOutcomeReason.DEADLINE,
+              ErrorCodes.DEADLINE,
               "the command timed out; it may have been applied, or may still be applied");
       case LEADER_CHANGED ->
           new OutcomeUnknownException(
-              UnknownOutcomeReason.LEADER_CHANGED,
+              ErrorCodes.LEADER_CHANGED,
               "the leader that had the command was replaced, and the new leader has too many"
                   + " commands in flight");
       case STOPPED ->
           new OutcomeUnknownException(
-              UnknownOutcomeReason.STOPPED, "the node closed while the command was in flight");
+              ErrorCodes.STOPPED, "the node closed while the command was in flight");
     };
   }
 
   private PaxosException readFailure() {
     return new RejectedException(
-        RejectionReason.DEADLINE,
+        ErrorCodes.DEADLINE,
         "the read timed out before a leader confirmed it, or behind a busy state machine; "
             + timeoutAdvice());
   }
@@ -429,16 +431,16 @@ public final class ClientOperations<C, R> {
 
   /** Empties the inbox at shutdown, and rejects the proposals in it. */
   public void rejectWaiting(String why) {
-    admissions.close(() -> new RejectedException(RejectionReason.STOPPED, why));
-    queue.rejectWaiting(() -> new RejectedException(RejectionReason.STOPPED, why));
-    screen.rejectAll(() -> new RejectedException(RejectionReason.STOPPED, why));
+    admissions.close(() -> new RejectedException(ErrorCodes.STOPPED, why));
+    queue.rejectWaiting(() -> new RejectedException(ErrorCodes.STOPPED, why));
+    screen.rejectAll(() -> new RejectedException(ErrorCodes.STOPPED, why));
   }
 
   /** Fails all operations in flight, and rejects all later ones. */
   public void failAll(String why) {
-    admissions.close(() -> new RejectedException(RejectionReason.STOPPED, why));
-    proposals.failAll(() -> new OutcomeUnknownException(UnknownOutcomeReason.STOPPED, why));
-    reads.failAll(() -> new RejectedException(RejectionReason.STOPPED, why));
+    admissions.close(() -> new RejectedException(ErrorCodes.STOPPED, why));
+    proposals.failAll(() -> new OutcomeUnknownException(ErrorCodes.STOPPED, why));
+    reads.failAll(() -> new RejectedException(ErrorCodes.STOPPED, why));
   }
 
   public boolean isIdle() {

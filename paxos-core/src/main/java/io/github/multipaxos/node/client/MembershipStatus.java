@@ -1,7 +1,7 @@
 package io.github.multipaxos.node.client;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import java.util.List;
@@ -49,7 +49,7 @@ public record MembershipStatus(boolean isRemoved, String problem) {
 
   /** Returns the exception with which a removed node rejects an operation. */
   public RejectedException removed() {
-    return new RejectedException(RejectionReason.REMOVED, problem);
+    return new RejectedException(ErrorCodes.REMOVED, problem);
   }
 
   /** Returns the exception with which a node that is not a member rejects a membership change. */
@@ -58,7 +58,7 @@ public record MembershipStatus(boolean isRemoved, String problem) {
     return status.isRemoved()
         ? status.removed()
         : new RejectedException(
-            RejectionReason.MEMBERS_UNCHANGED,
+            ErrorCodes.MEMBERS_UNCHANGED,
             "node " + node + " is not a member; request the change on a member");
   }
 }

@@ -2,7 +2,6 @@ package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.node.base.SharedLimits;
 import java.time.Duration;
 import java.util.Optional;
@@ -64,7 +63,7 @@ public final class OperationLimiter {
     String lacking = shortage;
     if (lacking != null && operationBytes > 0) {
       return new RejectedException(
-          RejectionReason.STORAGE,
+          ErrorCodes.STORAGE,
           lacking + "; the node accepts commands again automatically when that succeeds",
           retryAfter);
     }
@@ -84,7 +83,7 @@ public final class OperationLimiter {
     }
     release(operationBytes);
     return new RejectedException(
-        RejectionReason.OVERLOADED,
+        ErrorCodes.OVERLOADED,
         "the node has "
             + ahead
             + " operations of "
@@ -109,7 +108,7 @@ public final class OperationLimiter {
    */
   public @Nullable RejectedException refusal() {
     String why = closed;
-    return why == null ? null : new RejectedException(RejectionReason.STOPPED, why);
+    return why == null ? null : new RejectedException(ErrorCodes.STOPPED, why);
   }
 
   /**
@@ -131,10 +130,7 @@ public final class OperationLimiter {
   /** Returns the rejection of an operation on a disputed state, or null if there is no dispute. */
   public @Nullable RejectedException disputed() {
     String why = dispute;
-    return why == null
-        ? null
-        : new RejectedException(RejectionReason.OVERLOADED, why, retryAfter)
-            .withCode(ErrorCodes.STATE_DISPUTED);
+    return why == null ? null : new RejectedException(ErrorCodes.STATE_DISPUTED, why, retryAfter);
   }
 
   /** Returns why the log is short of a resource, such as disk space; empty if it is not. */

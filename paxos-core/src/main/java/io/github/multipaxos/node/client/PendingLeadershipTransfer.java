@@ -3,7 +3,6 @@ package io.github.multipaxos.node.client;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Notice;
@@ -34,9 +33,7 @@ public final class PendingLeadershipTransfer {
     this.deadlineTick = deadlineTick;
     future = next;
     superseded.completeExceptionally(
-        new RejectedException(
-                RejectionReason.OVERLOADED, "another leadership transfer was requested")
-            .withCode(ErrorCodes.SUPERSEDED));
+        new RejectedException(ErrorCodes.SUPERSEDED, "another leadership transfer was requested"));
     return next;
   }
 
@@ -57,9 +54,7 @@ public final class PendingLeadershipTransfer {
         deadlineTick = NEVER;
         future.complete(null);
       } else {
-        fail(
-            RejectionReason.NOT_LEADING,
-            "node " + leader + " became leader instead of node " + target);
+        fail(ErrorCodes.NOT_LEADING, "node " + leader + " became leader instead of node " + target);
       }
     }
   }
@@ -71,7 +66,7 @@ public final class PendingLeadershipTransfer {
   public synchronized void observe(Notice notice) {
     if (notice instanceof Notice.RefusesTransfer refused && refused.target().equals(target)) {
       fail(
-          RejectionReason.TARGET_BEHIND,
+          ErrorCodes.TARGET_BEHIND,
           "node "
               + refused.target()
               + (refused.slots() == 0
@@ -81,13 +76,13 @@ public final class PendingLeadershipTransfer {
                       + " slots behind and cannot lead until it has caught up; try again then"));
     } else if (notice instanceof Notice.CannotBeReplaced kept && kept.target().equals(target)) {
       fail(
-          RejectionReason.NO_QUORUM,
+          ErrorCodes.NO_QUORUM,
           "too few voters answer to elect node "
               + kept.target()
               + "; start the missing members, then try again");
     } else if (notice instanceof Notice.KeepsLeading kept && kept.target().equals(target)) {
       fail(
-          RejectionReason.DEADLINE,
+          ErrorCodes.DEADLINE,
           "node "
               + kept.target()
               + " does not answer, or did not become leader in time; check that it is running and ready");
@@ -100,7 +95,7 @@ public final class PendingLeadershipTransfer {
       synchronized (this) {
         if (tick >= deadlineTick) {
           fail(
-              RejectionReason.DEADLINE,
+              ErrorCodes.DEADLINE,
               "node "
                   + target
                   + " did not become leader in time; check that it is running and ready");
@@ -110,7 +105,7 @@ public final class PendingLeadershipTransfer {
   }
 
   /** Fails the future of the pending leadership transfer, if there is one. */
-  public synchronized void fail(RejectionReason reason, String why) {
+  public synchronized void fail(String reason, String why) {
     target = null; // first, because a callback may request the next transfer
     deadlineTick = NEVER;
     future.completeExceptionally(new RejectedException(reason, why));

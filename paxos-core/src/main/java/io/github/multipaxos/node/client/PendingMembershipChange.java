@@ -1,10 +1,9 @@
 package io.github.multipaxos.node.client;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -98,7 +97,7 @@ public final class PendingMembershipChange {
     if (request != null && request.epoch() >= wanted.epoch()) {
       return CompletableFuture.failedFuture(
           new RejectedException(
-              RejectionReason.MEMBERS_UNCHANGED,
+              ErrorCodes.MEMBERS_UNCHANGED,
               "an earlier change on this node still waits for the leader's decision; wait for its result, then look at the"
                   + " members and repeat the request"));
     }
@@ -238,13 +237,13 @@ public final class PendingMembershipChange {
   }
 
   private void reject(String why) {
-    fail(new RejectedException(RejectionReason.MEMBERS_UNCHANGED, why));
+    fail(new RejectedException(ErrorCodes.MEMBERS_UNCHANGED, why));
   }
 
   private void failAsUnknown(String why) {
     fail(
         new OutcomeUnknownException(
-            UnknownOutcomeReason.MEMBERS_CHANGED,
+            ErrorCodes.MEMBERS_CHANGED,
             "the members may have changed as requested; look at them before you repeat the"
                 + " request: "
                 + why));
@@ -252,7 +251,7 @@ public final class PendingMembershipChange {
 
   /** Fails the pending membership change, if any, because the node is closing. */
   public synchronized void close(String why) {
-    fail(new OutcomeUnknownException(UnknownOutcomeReason.STOPPED, why));
+    fail(new OutcomeUnknownException(ErrorCodes.STOPPED, why));
   }
 
   private void fail(PaxosException why) {

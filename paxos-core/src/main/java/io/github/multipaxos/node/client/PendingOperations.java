@@ -1,9 +1,10 @@
 package io.github.multipaxos.node.client;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.retry.Failures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,10 +115,8 @@ public final class PendingOperations<O extends PendingOperation<?>> {
 
   private static PaxosException unknownOutcome(RejectedException disputed) {
     return new OutcomeUnknownException(
-            UnknownOutcomeReason.DEADLINE,
-            "the command is in the log, but its effect is unknown, because "
-                + disputed.getMessage())
-        .withCodeOf(disputed);
+        Failures.exactCode(disputed, ErrorCodes.DEADLINE),
+        "the command is in the log, but its effect is unknown, because " + disputed.getMessage());
   }
 
   private @Nullable O remove(long number) {

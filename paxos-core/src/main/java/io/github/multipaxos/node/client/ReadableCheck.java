@@ -4,7 +4,6 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -57,11 +56,10 @@ public final class ReadableCheck implements ProposalScreen.Check {
 
   private static RejectedException rejection(String problem) {
     return new RejectedException(
-            RejectionReason.MEMBERS_UNCHANGED,
-            "the command was not applied, because "
-                + problem
-                + "; send it again when all members run this release, and start or remove those"
-                + " that are down")
-        .withCode(ErrorCodes.UNREADABLE_COMMAND);
+        ErrorCodes.UNREADABLE_COMMAND,
+        "the command was not applied, because "
+            + problem
+            + "; send it again when all members run this release, and start or remove those"
+            + " that are down");
   }
 }

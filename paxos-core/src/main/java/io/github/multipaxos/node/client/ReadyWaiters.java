@@ -1,7 +1,7 @@
 package io.github.multipaxos.node.client;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -47,7 +47,7 @@ public final class ReadyWaiters {
   public void close(String why) {
     stopped = why;
     for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-      next.completeExceptionally(new RejectedException(RejectionReason.STOPPED, why));
+      next.completeExceptionally(new RejectedException(ErrorCodes.STOPPED, why));
     }
   }
 }

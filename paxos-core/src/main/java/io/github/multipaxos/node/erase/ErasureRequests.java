@@ -2,10 +2,10 @@ package io.github.multipaxos.node.erase;
 
 import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
@@ -108,7 +108,7 @@ public final class ErasureRequests {
 
   private static PaxosException notChosen() {
     return new OutcomeUnknownException(
-        UnknownOutcomeReason.DEADLINE,
+        ErrorCodes.DEADLINE,
         "the cluster has not taken up the erasure in time, but may still do so; it is safe to erase"
             + " again");
   }
@@ -139,8 +139,7 @@ public final class ErasureRequests {
     for (Call call = calls.poll(); call != null; call = calls.poll()) {
       call.result.completeExceptionally(
           new OutcomeUnknownException(
-              UnknownOutcomeReason.STOPPED,
-              why + "; the erasure may go on, and it is safe to erase again"));
+              ErrorCodes.STOPPED, why + "; the erasure may go on, and it is safe to erase again"));
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.github.multipaxos.node.group;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
@@ -68,7 +68,7 @@ final class TransferRequests {
     String leader =
         view.leaderNode().map(it -> "; node " + it + " does").orElse(", and knows no leader");
     return new RejectedException(
-        RejectionReason.NOT_LEADING,
+        ErrorCodes.NOT_LEADING,
         "node " + self + " does not lead" + leader + ". Request the transfer on the leader");
   }
 
@@ -92,6 +92,6 @@ final class TransferRequests {
 
   /** Fails the pending request, because the node has stopped. */
   void close(String why) {
-    pending.fail(RejectionReason.STOPPED, why);
+    pending.fail(ErrorCodes.STOPPED, why);
   }
 }

@@ -1,7 +1,7 @@
 package io.github.multipaxos.node.host;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +91,7 @@ final class HeldOperations<N> {
             why != null
                 ? why.get()
                 : new RejectedException(
-                    RejectionReason.OVERLOADED,
+                    ErrorCodes.OVERLOADED,
                     "too many operations wait for this node to join its cluster; see its status"));
     return true;
   }
@@ -141,7 +141,7 @@ final class HeldOperations<N> {
         overdue,
         () ->
             new RejectedException(
-                RejectionReason.DEADLINE,
+                ErrorCodes.DEADLINE,
                 "the operation timed out before this node had joined its cluster: " + why.get()));
   }
 

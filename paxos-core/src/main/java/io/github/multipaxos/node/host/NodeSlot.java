@@ -13,7 +13,6 @@ import io.github.multipaxos.NodeTimings;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.collection.SortedMaps;
 import io.github.multipaxos.collection.SortedSets;
 import io.github.multipaxos.model.Ballot;
@@ -279,7 +278,7 @@ public final class NodeSlot<C, R> {
       notifyAll();
     }
     String why = last.failure().orElse("the node is closed");
-    held.close(() -> new RejectedException(RejectionReason.STOPPED, why));
+    held.close(() -> new RejectedException(ErrorCodes.STOPPED, why));
     first.attachments().feeds().forEach(it -> it.driver().onStop(why));
     Objects.requireNonNull(tenancy).onEnded(last);
   }
@@ -324,8 +323,7 @@ public final class NodeSlot<C, R> {
   /** The reason is the one with which every caller, old or new, pauses and then tries again. */
   private static <T> CompletableFuture<T> refused(String why) {
     return CompletableFuture.failedFuture(
-        new RejectedException(RejectionReason.OVERLOADED, why, Duration.ofSeconds(1))
-            .withCode(ErrorCodes.TWO_HISTORIES));
+        new RejectedException(ErrorCodes.TWO_HISTORIES, why, Duration.ofSeconds(1)));
   }
 
   /** Runs an operation on the replica, for which it waits at most the timeout of operations. */

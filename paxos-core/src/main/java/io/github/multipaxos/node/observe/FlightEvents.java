@@ -83,9 +83,9 @@ public final class FlightEvents {
       if (failure == null) {
         return "success";
       } else if (failure instanceof RejectedException rejected) {
-        return "rejected: " + rejected.reason().name().toLowerCase(Locale.ROOT);
+        return "rejected: " + rejected.code().toLowerCase(Locale.ROOT);
       } else if (failure instanceof OutcomeUnknownException unknown) {
-        return "unknown: " + unknown.reason().name().toLowerCase(Locale.ROOT);
+        return "unknown: " + unknown.code().toLowerCase(Locale.ROOT);
       }
       return "failed: " + failure.getClass().getName();
     }

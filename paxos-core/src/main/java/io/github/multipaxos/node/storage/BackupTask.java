@@ -3,7 +3,6 @@ package io.github.multipaxos.node.storage;
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.node.base.FailStop;
@@ -86,8 +85,7 @@ public record BackupTask<T>(
    */
   private RejectedException unavailable() {
     return new RejectedException(
-            RejectionReason.STORAGE,
-            "the snapshot of slot " + slot + " cannot be read any more; take the backup again")
-        .withCode(ErrorCodes.SNAPSHOT_FAILED);
+        ErrorCodes.SNAPSHOT_FAILED,
+        "the snapshot of slot " + slot + " cannot be read any more; take the backup again");
   }
 }

@@ -2,7 +2,6 @@ package io.github.multipaxos.node.storage;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -20,6 +19,7 @@ import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.StorageTask;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.spi.Transport;
 import java.io.BufferedOutputStream;
@@ -144,9 +144,7 @@ public final class Snapshots {
     return last.written
         .handle((slot, failure) -> Optional.ofNullable(failure))
         .join()
-        .filter(
-            it ->
-                !(it instanceof RejectedException why && why.reason() == RejectionReason.STOPPED));
+        .filter(it -> !Failures.isRejected(it, ErrorCodes.STOPPED));
   }
 
   /** Returns about how many bytes the next snapshot will write. Never blocks. */
@@ -286,12 +284,11 @@ public final class Snapshots {
           e);
       written.completeExceptionally(
           new RejectedException(
-                  RejectionReason.STORAGE,
-                  "the snapshot of slot "
-                      + checkpoint.slot()
-                      + " could not be written: "
-                      + causeOf(e))
-              .withCode(ErrorCodes.SNAPSHOT_FAILED));
+              ErrorCodes.SNAPSHOT_FAILED,
+              "the snapshot of slot "
+                  + checkpoint.slot()
+                  + " could not be written: "
+                  + causeOf(e)));
       if (FailStop.isFatal(e)) {
         throw (Error) e; // ends the thread, which stops the node
       }
@@ -483,7 +480,7 @@ public final class Snapshots {
       return true;
     } catch (RejectedExecutionException e) {
       if (future != null) {
-        future.completeExceptionally(new RejectedException(RejectionReason.STOPPED, why));
+        future.completeExceptionally(new RejectedException(ErrorCodes.STOPPED, why));
       }
       return false;
     }

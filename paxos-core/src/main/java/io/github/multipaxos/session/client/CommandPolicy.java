@@ -4,9 +4,8 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.retry.CallQueue;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.RetryTimer;
@@ -70,13 +69,12 @@ final class CommandPolicy implements RetryPolicy {
     if (reply instanceof SessionReply.Rejected<R> refused) {
       if (refused.reason() == RejectionCause.TOO_MANY_SESSIONS) {
         throw new RejectedException(
-                RejectionReason.OVERLOADED,
-                "too many sessions: the limit of SessionLimits is reached")
-            .withCode(ErrorCodes.TOO_MANY_SESSIONS);
+            ErrorCodes.TOO_MANY_SESSIONS,
+            "too many sessions: the limit of SessionLimits is reached");
       } else if (refused.reason() == RejectionCause.TOO_MANY_IN_FLIGHT) {
         RejectedException failure =
             new RejectedException(
-                RejectionReason.OVERLOADED, "too many commands of this session are in flight");
+                ErrorCodes.OVERLOADED, "too many commands of this session are in flight");
         beyondWindow = failure;
         throw failure;
       }
@@ -110,16 +108,17 @@ final class CommandPolicy implements RetryPolicy {
 
   private boolean isFinal(PaxosException failure) {
     if (failure instanceof OutcomeUnknownException unknown) {
-      return unknown.reason() == UnknownOutcomeReason.STOPPED && !cluster.hasOtherNodes();
+      return Failures.groupOf(unknown).equals(ErrorCodes.STOPPED) && !cluster.hasOtherNodes();
     }
-    return !(failure instanceof RejectedException rejected) || isFinal(rejected.reason());
+    return !(failure instanceof RejectedException rejected) || isFinal(Failures.groupOf(rejected));
   }
 
-  private boolean isFinal(RejectionReason reason) {
+  private boolean isFinal(String reason) {
     return switch (reason) {
       // A retry runs on the timer's thread, where a call from the state machine is not detected.
-      case TOO_LARGE, INSIDE_STATE_MACHINE, MEMBERS_UNCHANGED -> true;
-      case STOPPED, REMOVED, WITNESS -> !cluster.hasOtherNodes();
+      case ErrorCodes.TOO_LARGE, ErrorCodes.INSIDE_STATE_MACHINE, ErrorCodes.MEMBERS_UNCHANGED ->
+          true;
+      case ErrorCodes.STOPPED, ErrorCodes.REMOVED, ErrorCodes.WITNESS -> !cluster.hasOtherNodes();
       default -> false;
     };
   }
@@ -131,7 +130,7 @@ final class CommandPolicy implements RetryPolicy {
   }
 
   @Override
-  public boolean meansStopped(RejectionReason reason) {
-    return reason == RejectionReason.STOPPED || reason == RejectionReason.REMOVED;
+  public boolean meansStopped(String code) {
+    return code.equals(ErrorCodes.STOPPED) || code.equals(ErrorCodes.REMOVED);
   }
 }

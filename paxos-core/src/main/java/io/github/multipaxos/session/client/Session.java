@@ -5,8 +5,6 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.Retry;
@@ -253,7 +251,7 @@ public final class Session<C, R> {
       result.completeExceptionally(
           isResumed
               ? new OutcomeUnknownException(
-                  UnknownOutcomeReason.DEADLINE,
+                  ErrorCodes.DEADLINE,
                   "the command may have been applied before the session was resumed: "
                       + why.getMessage())
               : why);
@@ -270,25 +268,24 @@ public final class Session<C, R> {
     String which = "sequence " + sequence + " of session " + id;
     if (reply instanceof SessionReply.ResultDropped<R>) {
       throw new OutcomeUnknownException(
-          UnknownOutcomeReason.RESULT_LOST,
+          ErrorCodes.RESULT_LOST,
           which
               + " was applied, but its result was too large to store or has been dropped, or its codec has failed");
     }
     boolean isExpired = ((SessionReply.Rejected<R>) reply).reason() == RejectionCause.EXPIRED;
     if (isExpired && !mayBeApplied) {
       throw new RejectedException(
-          RejectionReason.NO_SESSION,
+          ErrorCodes.NO_SESSION,
           which + " was not applied: the session has expired; open a new one");
     }
     if (isExpired) {
       throw new OutcomeUnknownException(
-          UnknownOutcomeReason.NO_SESSION,
+          ErrorCodes.NO_SESSION,
           which + " may have been applied by an earlier attempt; the session has expired since");
     }
     throw new OutcomeUnknownException(
-            UnknownOutcomeReason.NO_SESSION,
-            which + " was acknowledged earlier, so its result is no longer stored")
-        .withCode(ErrorCodes.ALREADY_ACKNOWLEDGED);
+        ErrorCodes.ALREADY_ACKNOWLEDGED,
+        which + " was acknowledged earlier, so its result is no longer stored");
   }
 
   /**

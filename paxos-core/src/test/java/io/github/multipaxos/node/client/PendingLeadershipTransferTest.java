@@ -2,9 +2,9 @@ package io.github.multipaxos.node.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Notice;
@@ -30,7 +30,7 @@ class PendingLeadershipTransferTest {
   void failsAtOnceIfTooFewVotersAnswer() {
     transfer.observe(new Notice.CannotBeReplaced(BALLOT, TARGET));
 
-    assertThat(rejection().reason()).isEqualTo(RejectionReason.NO_QUORUM);
+    assertThat(rejection().code()).isEqualTo(ErrorCodes.NO_QUORUM);
     assertThat(rejection()).hasMessageContaining("too few voters answer to elect node 2");
   }
 
@@ -38,7 +38,7 @@ class PendingLeadershipTransferTest {
   void failsAtOnceIfTheLeaderGivesUp() {
     transfer.observe(new Notice.KeepsLeading(BALLOT, TARGET));
 
-    assertThat(rejection().reason()).isEqualTo(RejectionReason.DEADLINE);
+    assertThat(rejection().code()).isEqualTo(ErrorCodes.DEADLINE);
     assertThat(rejection()).hasMessageContaining("node 2 does not answer");
   }
 
@@ -49,7 +49,7 @@ class PendingLeadershipTransferTest {
 
     transfer.failIfOverdue(DEADLINE);
 
-    assertThat(rejection().reason()).isEqualTo(RejectionReason.DEADLINE);
+    assertThat(rejection().code()).isEqualTo(ErrorCodes.DEADLINE);
     assertThat(rejection()).hasMessageContaining("node 2 did not become leader in time");
   }
 

@@ -2,9 +2,9 @@ package io.github.multipaxos.node.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.state.Pages;
 import java.time.Duration;
@@ -34,7 +34,7 @@ class PendingOperationsTest {
   }
 
   private static PaxosException stopped() {
-    return new RejectedException(RejectionReason.STOPPED, "the test is over");
+    return new RejectedException(ErrorCodes.STOPPED, "the test is over");
   }
 
   @Test

@@ -2,8 +2,8 @@ package io.github.multipaxos.node.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Command;
@@ -70,7 +70,7 @@ class ProposalQueueTest {
     add(2, 11);
     add(3, 11);
 
-    queue.rejectWaiting(() -> new RejectedException(RejectionReason.STOPPED, "stopped"));
+    queue.rejectWaiting(() -> new RejectedException(ErrorCodes.STOPPED, "stopped"));
 
     assertThat(inbox.isEmpty()).isTrue();
     assertThat(pending.take(1)).isNotNull();

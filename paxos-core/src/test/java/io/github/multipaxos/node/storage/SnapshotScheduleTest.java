@@ -2,8 +2,8 @@ package io.github.multipaxos.node.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +37,7 @@ class SnapshotScheduleTest {
   /** A caller may pass the check for a closed node a moment before the node closes. */
   @Test
   void rejectsARequestThatArrivesAfterItWasClosed() {
-    RejectedException stopped = new RejectedException(RejectionReason.STOPPED, "the node closed");
+    RejectedException stopped = new RejectedException(ErrorCodes.STOPPED, "the node closed");
     CompletableFuture<Long> before = schedule.request();
 
     schedule.close(stopped);
@@ -85,7 +85,7 @@ class SnapshotScheduleTest {
     assertThat(intervalsOf(early)).containsExactly(100, 75, 100);
     var unused = early.request();
     early.onBegun(1);
-    early.reject(new RejectedException(RejectionReason.STOPPED, "the request is over"));
+    early.reject(new RejectedException(ErrorCodes.STOPPED, "the request is over"));
     assertThat(intervalsOf(early)).containsExactly(75, 100, 100);
   }
 

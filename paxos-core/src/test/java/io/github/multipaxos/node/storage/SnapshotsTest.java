@@ -3,8 +3,8 @@ package io.github.multipaxos.node.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;
@@ -220,7 +220,7 @@ class SnapshotsTest {
 
     assertThat(second).isCompletedWithValue(3L);
     assertThat(third).isNotDone();
-    schedule.close(new RejectedException(RejectionReason.STOPPED, "closed"));
+    schedule.close(new RejectedException(ErrorCodes.STOPPED, "closed"));
     assertThat(third).isCompletedExceptionally();
   }
 

@@ -2,8 +2,8 @@ package io.github.multipaxos.session.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.retry.RetryTimer;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionReply;
@@ -57,7 +57,7 @@ class CommandPolicyTest {
   void givesAllTheTimeToAnOverloadedMemberWhateverItSays() {
     RejectedException shed =
         new RejectedException(
-            RejectionReason.OVERLOADED, "too many commands of this session are in flight");
+            ErrorCodes.OVERLOADED, "too many commands of this session are in flight");
 
     assertThat(attemptAfter(CompletableFuture.failedFuture(shed))).isEqualTo(TIMEOUT);
   }

@@ -3,13 +3,11 @@ package io.github.multipaxos.session.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.retry.RetryTimer;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
@@ -26,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SessionTest {
 
@@ -108,11 +106,11 @@ class SessionTest {
     return Session.open(new FakeClient(), timer, TTL, TIMEOUT).join();
   }
 
-  private void fail(boolean isApplied, UnknownOutcomeReason reason) {
+  private void fail(boolean isApplied, String reason) {
     attempts.add(new Attempt(isApplied, new OutcomeUnknownException(reason, "lost")));
   }
 
-  private void reject(RejectionReason reason) {
+  private void reject(String reason) {
     attempts.add(new Attempt(false, new RejectedException(reason, "no")));
   }
 
@@ -140,9 +138,9 @@ class SessionTest {
   @Test
   void returnsTheOriginalAnswerToARetry() {
     Session<String, String> session = open();
-    fail(true, UnknownOutcomeReason.RESULT_LOST);
-    fail(false, UnknownOutcomeReason.LEADER_CHANGED);
-    reject(RejectionReason.OVERLOADED);
+    fail(true, ErrorCodes.RESULT_LOST);
+    fail(false, ErrorCodes.LEADER_CHANGED);
+    reject(ErrorCodes.OVERLOADED);
 
     CompletableFuture<String> answer = session.exec("a");
     timer.pass(Duration.ofMillis(70));
@@ -155,9 +153,9 @@ class SessionTest {
   @Test
   void reportsUnknownAtTheDeadlineIfAnyAttemptMayHaveBeenApplied() {
     Session<String, String> session = open();
-    fail(false, UnknownOutcomeReason.DEADLINE);
+    fail(false, ErrorCodes.DEADLINE);
     for (int i = 0; i < 100; i++) {
-      reject(RejectionReason.OVERLOADED);
+      reject(ErrorCodes.OVERLOADED);
     }
 
     CompletableFuture<String> answer = session.exec("a");
@@ -172,7 +170,7 @@ class SessionTest {
   void reportsRejectedAtTheDeadlineIfNoAttemptCanHaveBeenApplied() {
     Session<String, String> session = open();
     for (int i = 0; i < 100; i++) {
-      reject(RejectionReason.DEADLINE);
+      reject(ErrorCodes.DEADLINE);
     }
 
     CompletableFuture<String> answer = session.exec("a");
@@ -186,11 +184,11 @@ class SessionTest {
   @Test
   void doesNotRetryIfTheNodeHasStoppedOrTheCommandIsTooLarge() {
     Session<String, String> session = open();
-    reject(RejectionReason.STOPPED);
+    reject(ErrorCodes.STOPPED);
     assertThat(session.exec("a")).isCompletedExceptionally();
-    reject(RejectionReason.TOO_LARGE);
+    reject(ErrorCodes.TOO_LARGE);
     assertThat(session.exec("b")).isCompletedExceptionally();
-    fail(true, UnknownOutcomeReason.STOPPED);
+    fail(true, ErrorCodes.STOPPED);
     assertThat(session.exec("c")).isCompletedExceptionally();
 
     assertThat(proposed).hasSize(4);
@@ -201,8 +199,8 @@ class SessionTest {
   void retriesOnAnotherNodeIfThereIsOne() {
     hasOtherNodes = true;
     Session<String, String> session = open();
-    reject(RejectionReason.STOPPED);
-    fail(true, UnknownOutcomeReason.STOPPED);
+    reject(ErrorCodes.STOPPED);
+    fail(true, ErrorCodes.STOPPED);
 
     CompletableFuture<String> answer = session.exec("a");
     timer.pass(Duration.ofMillis(50));
@@ -216,7 +214,7 @@ class SessionTest {
   void isResumedThroughAnotherNode() {
     Session<String, String> first = open();
     first.exec("a").join();
-    fail(true, UnknownOutcomeReason.STOPPED);
+    fail(true, ErrorCodes.STOPPED);
     assertThat(first.exec("b")).isCompletedExceptionally();
 
     Session<String, String> second =
@@ -236,8 +234,7 @@ class SessionTest {
 
     assertThat(failureOf(answer))
         .isInstanceOfSatisfying(
-            RejectedException.class,
-            it -> assertThat(it.reason()).isEqualTo(RejectionReason.NO_SESSION));
+            RejectedException.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.NO_SESSION));
     assertThat(tally.applied()).isZero();
   }
 
@@ -245,7 +242,7 @@ class SessionTest {
   void reportsUnknownWhenTheSessionExpiresBetweenAttempts() {
     Session<String, String> session = open();
     timer.pass(TTL.minusMillis(10));
-    fail(false, UnknownOutcomeReason.DEADLINE);
+    fail(false, ErrorCodes.DEADLINE);
 
     CompletableFuture<String> answer = session.exec("a");
     timer.pass(TIMEOUT);
@@ -253,7 +250,7 @@ class SessionTest {
     assertThat(failureOf(answer))
         .isInstanceOfSatisfying(
             OutcomeUnknownException.class,
-            it -> assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.NO_SESSION));
+            it -> assertThat(it.code()).isEqualTo(ErrorCodes.NO_SESSION));
   }
 
   @Test
@@ -270,7 +267,7 @@ class SessionTest {
   @Test
   void reportsALostAnswerIfItIsTooLargeToKeep() {
     Session<String, String> session = open();
-    fail(true, UnknownOutcomeReason.RESULT_LOST);
+    fail(true, ErrorCodes.RESULT_LOST);
 
     CompletableFuture<String> answer = session.exec("x".repeat(60));
     timer.pass(TIMEOUT);
@@ -278,7 +275,7 @@ class SessionTest {
     assertThat(failureOf(answer))
         .isInstanceOfSatisfying(
             OutcomeUnknownException.class,
-            it -> assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.RESULT_LOST))
+            it -> assertThat(it.code()).isEqualTo(ErrorCodes.RESULT_LOST))
         .hasMessageContaining("was applied");
     assertThat(tally.applied()).isEqualTo(1);
   }
@@ -288,36 +285,34 @@ class SessionTest {
   void doesNotTakeALostReplyOfTheSessionForAnAppliedCommand() {
     Session<String, String> session = open();
     for (int i = 0; i < 10_000; i++) {
-      fail(false, UnknownOutcomeReason.RESULT_LOST);
+      fail(false, ErrorCodes.RESULT_LOST);
     }
 
     CompletableFuture<String> answer = session.exec("a");
     timer.pass(TIMEOUT);
 
-    assertThat(failureOf(answer))
-        .hasFieldOrPropertyWithValue("reason", UnknownOutcomeReason.DEADLINE);
+    assertThat(failureOf(answer)).hasFieldOrPropertyWithValue("code", ErrorCodes.DEADLINE);
   }
 
   @Test
   void keepsTheCodeOfTheLastAttempt() {
     Session<String, String> session = open();
-    fail(false, UnknownOutcomeReason.DEADLINE);
-    attempts.add(
-        new Attempt(false, new RejectedException(RejectionReason.TOO_LARGE, "no").withCode("OWN")));
+    fail(false, ErrorCodes.DEADLINE);
+    attempts.add(new Attempt(false, new RejectedException(ErrorCodes.STATE_FULL, "no")));
 
     CompletableFuture<String> answer = session.exec("a");
     timer.pass(TIMEOUT);
 
     assertThat(failureOf(answer))
         .isInstanceOf(OutcomeUnknownException.class)
-        .returns("OWN", it -> ((Coded) it).code());
+        .returns(ErrorCodes.STATE_FULL, it -> ((PaxosException) it).code());
   }
 
   /** With an in-flight limit of three, the fourth command waits until the first is complete. */
   @Test
   void waitsForTheWindow() {
     Session<String, String> session = open();
-    fail(false, UnknownOutcomeReason.LEADER_CHANGED);
+    fail(false, ErrorCodes.LEADER_CHANGED);
     CompletableFuture<String> first = session.exec("a");
     session.exec("b").join();
     session.exec("c").join();
@@ -333,7 +328,7 @@ class SessionTest {
   @Test
   void proposesNothingBeyondTheWindow() {
     Session<String, String> session = open();
-    fail(false, UnknownOutcomeReason.LEADER_CHANGED);
+    fail(false, ErrorCodes.LEADER_CHANGED);
     List<CompletableFuture<String>> burst = new ArrayList<>();
     for (int i = 0; i < 10_000; i++) {
       burst.add(session.exec("a"));
@@ -402,8 +397,7 @@ class SessionTest {
   void waitsAsLongAsTheNodeAsks() {
     Session<String, String> session = open();
     Duration pause = Duration.ofMillis(300);
-    attempts.add(
-        new Attempt(false, new RejectedException(RejectionReason.OVERLOADED, "no", pause)));
+    attempts.add(new Attempt(false, new RejectedException(ErrorCodes.OVERLOADED, "no", pause)));
 
     CompletableFuture<String> answer = session.exec("a");
 
@@ -417,7 +411,7 @@ class SessionTest {
   void keepsRetriesUnderOverloadWithinABudget() {
     Session<String, String> session = open();
     for (int i = 0; i < 1000; i++) {
-      reject(RejectionReason.OVERLOADED);
+      reject(ErrorCodes.OVERLOADED);
     }
 
     var answers = List.of(session.exec("a"), session.exec("b"), session.exec("c"));
@@ -462,16 +456,16 @@ class SessionTest {
     Session<String, String> session = open();
 
     for (String reason : List.of("INSIDE_STATE_MACHINE", "REMOVED", "WITNESS")) {
-      reject(RejectionReason.valueOf(reason));
+      reject(reason);
       assertThat(session.exec("a")).as(reason).isCompletedExceptionally();
     }
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"STOPPED", "REMOVED"})
-  void reportsThatTheNodeStoppedAfterAnAttemptWithUnknownOutcome(RejectionReason reason) {
+  @ValueSource(strings = {"STOPPED", "REMOVED"})
+  void reportsThatTheNodeStoppedAfterAnAttemptWithUnknownOutcome(String reason) {
     Session<String, String> session = open();
-    fail(false, UnknownOutcomeReason.LEADER_CHANGED);
+    fail(false, ErrorCodes.LEADER_CHANGED);
     reject(reason);
 
     CompletableFuture<String> answer = session.exec("a");
@@ -480,6 +474,6 @@ class SessionTest {
     assertThat(failureOf(answer))
         .isInstanceOfSatisfying(
             OutcomeUnknownException.class,
-            it -> assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.STOPPED));
+            it -> assertThat(it.code()).isEqualTo(ErrorCodes.STOPPED));
   }
 }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.examples.kv;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeListener;
@@ -8,7 +9,6 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.examples.kv.resp.KvStore;
 import io.github.multipaxos.examples.kv.store.KvCommand;
 import io.github.multipaxos.examples.kv.store.KvSessions;
@@ -166,7 +166,7 @@ public final class KvNode implements KvStore, AutoCloseable {
           .thenApply(reply -> reply == WAITING ? waiting(node.status()) : reply);
     } catch (IllegalArgumentException e) {
       return CompletableFuture.failedFuture(
-          new RejectedException(RejectionReason.MEMBERS_UNCHANGED, e.getMessage()));
+          new RejectedException(ErrorCodes.MEMBERS_UNCHANGED, e.getMessage()));
     }
   }
 
@@ -201,8 +201,7 @@ public final class KvNode implements KvStore, AutoCloseable {
   /** Returns the summary of a witness, which can report its status but has no state. */
   private StateSummary noKeys(Throwable failure) {
     boolean isWitness =
-        failure instanceof RejectedException rejected
-            && rejected.reason() == RejectionReason.WITNESS;
+        failure instanceof RejectedException rejected && rejected.code().equals(ErrorCodes.WITNESS);
     if (!isWitness) {
       throw new CompletionException(failure);
     }

@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
@@ -180,7 +180,7 @@ class OutboxIT {
   }
 
   private static boolean hasThrown(Throwable failure) {
-    return failure instanceof Coded it && it.code().equals(ErrorCodes.APPLY_FAILED);
+    return failure instanceof PaxosException it && it.code().equals(ErrorCodes.APPLY_FAILED);
   }
 
   /** On a slow machine, the session may expire while a leader is replaced. */

@@ -113,17 +113,10 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
   /**
    * Applies a command once for an idempotency key, whichever process sends it. A repeat gets the
    * first result, refusal or {@code APPLY_FAILED}, so it is safe after an unknown outcome. Another
-   * command with the same key is refused as {@link ClientCodes#KEY_REUSED}. A refusal {@linkplain
-   * RefusedException#withRetryAfter with a pause} is not stored, so a repeat runs the command
-   * again.
-   *
-   * <p>A deployment can give the same command other components. So if a command has the name of the
-   * first one but other components or floating-point numbers, it does not run either, and fails
-   * with {@link ClientCodes#KEY_USED}. The first one may have been the same operation, so do not
-   * send it with a new key. An empty or default component counts as absent, and the keys of a map
-   * count as components. A remote client also gets {@code KEY_USED} if the member's constructors or
-   * converters alter what it has sent. For a key in data from below level 13, every other command
-   * gets {@code KEY_REUSED}.
+   * command with the same key does not run, and has an unknown outcome with the code {@code
+   * KEY_USED}. The first one may have been the same operation, so do not send it with a new key. A
+   * refusal {@linkplain RefusedException#withRetryAfter with a pause} is not stored, so a repeat
+   * runs the command again.
    *
    * <p>A command that was rejected, or was refused by a validator or an authorizer, stores nothing,
    * so its repeat is a normal run.

@@ -1,9 +1,9 @@
 package io.github.multipaxos.client;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.PaxosException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,49 +11,43 @@ import org.jspecify.annotations.Nullable;
  * effect. Unlike after a {@code RejectedException}, a retry is of no use until the cause has
  * passed.
  */
-public final class RefusedException extends RuntimeException implements Coded {
-
-  private static final long serialVersionUID = 1L;
+public class RefusedException extends PaxosException {
+  private static final long serialVersionUID = 2L;
 
   private final boolean isDenied;
-
-  /** Null for the default. */
-  private final @Nullable String code;
-
-  private final @Nullable Duration retryAfter;
-
-  private RefusedException(@Nullable String message, boolean isDenied, @Nullable String code) {
-    this(message, isDenied, code, null);
-  }
 
   private RefusedException(
       @Nullable String message,
       boolean isDenied,
-      @Nullable String code,
-      @Nullable Duration retryAfter) {
-    super(message, null, false, false);
-    this.retryAfter = retryAfter;
+      String code,
+      @Nullable Duration retryAfter,
+      @Nullable Throwable cause) {
+    super(code, message, retryAfter, cause);
     this.isDenied = isDenied;
-    this.code = defaultCode(isDenied).equals(code) ? null : code;
   }
 
   /**
-   * Creates an exception with the code {@link ClientCodes#INVALID}.
+   * Creates an exception with the code {@link ErrorCodes#INVALID}.
    *
    * @param message what the caller is told
    */
   public RefusedException(String message) {
-    this(message, false, null);
+    this(message, false, ErrorCodes.INVALID, null, null);
+  }
+
+  /** Creates an exception with the code of a subclass. */
+  protected RefusedException(String code, String message) {
+    this(message, false, code, null, null);
   }
 
   /** Returns an exception for a request that no client may make. */
   public static RefusedException invalid(String message) {
-    return new RefusedException(message, false, null);
+    return new RefusedException(message);
   }
 
   /** Returns an exception for a client that is unknown, or lacks the permission. */
   public static RefusedException denied(String message) {
-    return new RefusedException(message, true, null);
+    return new RefusedException(message, true, ErrorCodes.DENIED, null, null);
   }
 
   /** Returns true if the client's credentials are the cause, and false if the request is. */
@@ -62,25 +56,15 @@ public final class RefusedException extends RuntimeException implements Coded {
   }
 
   /**
-   * Returns what happened; by default {@link ClientCodes#DENIED} or {@link ClientCodes#INVALID}.
-   */
-  @Override
-  public String code() {
-    return code != null ? code : defaultCode(isDenied);
-  }
-
-  private static String defaultCode(boolean isDenied) {
-    return isDenied ? ClientCodes.DENIED : ClientCodes.INVALID;
-  }
-
-  /**
    * Returns a copy with a code. The code of an exception that a validator or a query throws reaches
    * the client.
    *
-   * @throws IllegalArgumentException if the code lacks the {@linkplain Coded#FORM form}
+   * @throws IllegalArgumentException unless the code has 1 to 64 ASCII letters, digits, {@code _},
+   *     {@code .} and {@code -}
    */
   public RefusedException withCode(String code) {
-    return new RefusedException(getMessage(), isDenied, Coded.checked(code), retryAfter);
+    return new RefusedException(
+        getMessage(), isDenied, code, retryAfter().orElse(null), getCause());
   }
 
   /**
@@ -106,20 +90,20 @@ public final class RefusedException extends RuntimeException implements Coded {
       throw new IllegalArgumentException(
           "withRetryAfter(…) needs a positive pause, but got " + pause);
     }
-    return new RefusedException(getMessage(), isDenied, code, pause);
-  }
-
-  /** Returns the pause that {@link #withRetryAfter} was given. It is empty in a remote client. */
-  public Optional<Duration> retryAfter() {
-    return Optional.ofNullable(retryAfter);
+    return new RefusedException(getMessage(), isDenied, code(), pause, getCause());
   }
 
   /** Returns an exception for a request that made a validator or a query throw. */
   public static RefusedException causedBy(Throwable thrown) {
     RefusedException invalid =
         invalid(Objects.requireNonNullElse(thrown.getMessage(), thrown.toString()));
-    return thrown instanceof RefusedException refused && refused.code != null
-        ? invalid.withCode(refused.code)
+    return thrown instanceof RefusedException refused && !refused.code().equals(ErrorCodes.DENIED)
+        ? invalid.withCode(refused.code())
         : invalid;
+  }
+
+  /** Returns a copy whose {@link #getCause} is the failure that led to this one, if any. */
+  public RefusedException withCause(@Nullable Throwable cause) {
+    return new RefusedException(getMessage(), isDenied, code(), retryAfter().orElse(null), cause);
   }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.failure.UnknownNameException;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ final class EnumType implements StoredType {
     String name = in.readText();
     Object constant = constantByName.get(name);
     if (constant == null) {
-      throw in.path().error(unknown(name));
+      throw in.path().error(unknown(name), new UnknownNameException(name));
     }
     return constant;
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.failure.Overflows;
+import io.github.multipaxos.failure.UnknownNameException;
 import io.github.multipaxos.node.state.names.RemovedTables;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.wrapper.LossyCodec;
@@ -354,7 +355,8 @@ final class RecordType implements StoredType {
                   + name
                   + "'; if a newer release added it, upgrade this node; if it was renamed, put"
                   + " @StoredName with this name on the new component; if it was removed, add it to"
-                  + " @RemovedComponents");
+                  + " @RemovedComponents",
+              new UnknownNameException(name));
     }
     return position;
   }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.failure.UnknownNameException;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import java.util.Collections;
 import java.util.HashMap;
@@ -149,7 +150,7 @@ final class VariantType implements StoredType {
     String name = in.readText();
     StoredType stored = typeByName.get(name);
     if (stored == null) {
-      throw in.path().error(unknown(name));
+      throw in.path().error(unknown(name), new UnknownNameException(name));
     }
     return stored;
   }

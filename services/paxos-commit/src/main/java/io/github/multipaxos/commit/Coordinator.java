@@ -1,17 +1,18 @@
 package io.github.multipaxos.commit;
 
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.Coordination;
-import io.github.multipaxos.coordination.NotHeldException;
 import io.github.multipaxos.coordination.Permit;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.retry.Failures;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -87,9 +88,8 @@ final class Coordinator {
       if (!Threads.await(next, deadlineNanos)
           || (spent != null && Threads.hasPassed(deadlineNanos))) {
         throw new RejectedException(
-                RejectionReason.DEADLINE,
-                "no transaction could begin in " + timeout.toMillis() + " ms: " + problem)
-            .withCodeOf(last);
+            Failures.exactCode(last, ErrorCodes.DEADLINE),
+            "no transaction could begin in " + timeout.toMillis() + " ms: " + problem);
       }
       try {
         Term term = Threads.join(next);
@@ -98,10 +98,8 @@ final class Coordinator {
           open.add(transaction);
           return transaction;
         }
-      } catch (PaxosException e) {
-        if (e instanceof RejectedException it
-            && (it.reason() == RejectionReason.STOPPED
-                || it.reason() == RejectionReason.MEMBERS_UNCHANGED)) {
+      } catch (RejectedException | OutcomeUnknownException e) {
+        if (Failures.isRejected(e, ErrorCodes.STOPPED, ErrorCodes.MEMBERS_UNCHANGED)) {
           throw e;
         }
         last = e;
@@ -110,7 +108,7 @@ final class Coordinator {
       }
       spent = next;
     }
-    throw new RejectedException(RejectionReason.STOPPED, "this AtomicCommit is closed");
+    throw new RejectedException(ErrorCodes.STOPPED, "this AtomicCommit is closed");
   }
 
   @SuppressWarnings("ReferenceEquality") // of all who find one term spent, one opens the next
@@ -128,12 +126,11 @@ final class Coordinator {
     Permit permit =
         Threads.join(coordination.lock(LOCKS + UUID.randomUUID()).acquire(Duration.ZERO))
             .orElseThrow(
-                () ->
-                    new RejectedException(RejectionReason.DEADLINE, "the cluster did not answer"));
+                () -> new RejectedException(ErrorCodes.DEADLINE, "the cluster did not answer"));
     try {
       Term term = new Term(permit, session, History.of(coordination));
       if (!session.equals(client.session())) { // the lock, or the history, may be of a later one
-        throw new RejectedException(RejectionReason.NO_SESSION, "the session has ended");
+        throw new RejectedException(ErrorCodes.NO_SESSION, "the session has ended");
       }
       terms.add(term);
       if (threads.isStopped()) {
@@ -180,7 +177,7 @@ final class Coordinator {
       boolean isAborted;
       try {
         isAborted = verdicts.decide(id, Verdict.now(false, List.of()));
-      } catch (NotHeldException | PaxosException e) {
+      } catch (PaxosException e) {
         isAborted = false;
       }
       Optional<Boolean> isCommit =

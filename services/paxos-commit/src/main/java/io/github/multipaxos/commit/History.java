@@ -1,8 +1,8 @@
 package io.github.multipaxos.commit;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
@@ -50,7 +50,7 @@ final class History {
       var unused = Threads.join(config.compareAndSet(KEY, entry.getVersion(), value));
     }
     throw new RejectedException(
-        RejectionReason.OVERLOADED,
+        ErrorCodes.OVERLOADED,
         "the entry '" + KEY + "' does not stay valid; if this lasts, check the members' clocks");
   }
 

@@ -8,6 +8,7 @@ import static jakarta.transaction.Status.STATUS_ROLLEDBACK;
 import static jakarta.transaction.Status.STATUS_ROLLING_BACK;
 import static jakarta.transaction.Status.STATUS_UNKNOWN;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import jakarta.transaction.HeuristicMixedException;
@@ -225,7 +226,7 @@ final class JakartaTransaction implements jakarta.transaction.Transaction {
       outcome = STATUS_ROLLEDBACK;
       throw because(e, RollbackException::new);
     } catch (RuntimeException e) {
-      if (e instanceof OutcomeUnknownException it && it.code().equals(CommitCodes.HEURISTIC)) {
+      if (e instanceof OutcomeUnknownException it && it.code().equals(ErrorCodes.HEURISTIC)) {
         throw because(e, HeuristicMixedException::new);
       }
       throw because(e, SystemException::new);

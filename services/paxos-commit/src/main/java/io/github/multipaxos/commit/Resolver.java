@@ -1,8 +1,8 @@
 package io.github.multipaxos.commit;
 
-import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Permit;
+import io.github.multipaxos.retry.Failures;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -176,7 +176,7 @@ final class Resolver {
           resource.name(),
           XaErrors.describe(failure));
     }
-    if (!(failure instanceof PaxosException)) {
+    if (!Failures.isOfTheCluster(failure)) {
       heartbeat.onFailure();
       health.publish(
           List.of(

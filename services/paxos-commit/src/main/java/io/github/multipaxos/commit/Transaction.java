@@ -1,12 +1,9 @@
 package io.github.multipaxos.commit;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.RefusedException;
-import io.github.multipaxos.coordination.NotHeldException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -128,9 +125,8 @@ public final class Transaction implements AutoCloseable {
       String why = Objects.requireNonNull(failedStart);
       RejectedException rejected =
           Threads.hasPassed(deadlineNanos)
-              ? new RejectedException(RejectionReason.DEADLINE, why)
-              : new RejectedException(RejectionReason.OVERLOADED, why)
-                  .withCode(CommitCodes.RESOURCE_FAILED);
+              ? new RejectedException(ErrorCodes.DEADLINE, why)
+              : new RejectedException(ErrorCodes.RESOURCE_FAILED, why);
       throw rejected.withCause(causeOf(e));
     }
   }
@@ -201,13 +197,13 @@ public final class Transaction implements AutoCloseable {
    * the others as soon as a resolver reaches them. An interrupt does not stop it.
    *
    * @throws RejectedException if the transaction is rolled back everywhere. The code is {@link
-   *     CommitCodes#VOTED_AGAINST} or {@link CommitCodes#RESOURCE_FAILED} if a resource is the
-   *     cause, {@code DEADLINE} if its time was up, {@code NO_SESSION} if the session ended, or
-   *     else why the cluster rejected the decision. Its cause is the {@link SQLException} of the
-   *     database, if there is one, and else what the resource or the cluster threw
+   *     ErrorCodes#VOTED_AGAINST} or {@link ErrorCodes#RESOURCE_FAILED} if a resource is the cause,
+   *     {@code DEADLINE} if its time was up, {@code NO_SESSION} if the session ended, or else why
+   *     the cluster rejected the decision. Its cause is the {@link SQLException} of the database,
+   *     if there is one, and else what the resource or the cluster threw
    * @throws OutcomeUnknownException if the cluster did not confirm the decision; resolvers then end
    *     all branches alike. Also if the only branch did not answer, and if a resource ended its
-   *     branch against the decision, which has the code {@link CommitCodes#HEURISTIC}
+   *     branch against the decision, which has the code {@link ErrorCodes#HEURISTIC}
    * @throws IllegalStateException if the transaction has ended
    */
   public void commit() {
@@ -215,9 +211,9 @@ public final class Transaction implements AutoCloseable {
     boolean isLate = phase.getAndSet(Phase.ENDED) == Phase.EXPIRED;
     try {
       if (coordinator.threads().isStopped()) {
-        throw rollBack(RejectionReason.STOPPED, "its AtomicCommit is closed");
+        throw rollBack(ErrorCodes.STOPPED, "its AtomicCommit is closed");
       } else if (isLate || Threads.hasPassed(deadlineNanos)) {
-        throw rollBack(RejectionReason.DEADLINE, late());
+        throw rollBack(ErrorCodes.DEADLINE, late());
       } else if (failedStart != null) {
         throw rollBackForFailure(failedStart).withCause(causeOf(startFailure));
       }
@@ -229,7 +225,7 @@ public final class Transaction implements AutoCloseable {
       } else {
         commitInTwoPhases();
       }
-    } catch (PaxosException e) {
+    } catch (RejectedException | OutcomeUnknownException e) {
       throw e;
     } catch (RuntimeException | Error e) { // such as a lack of memory or of threads
       giveUp(e);
@@ -255,7 +251,7 @@ public final class Transaction implements AutoCloseable {
 
   private void checkInTime() {
     if (Threads.hasPassed(deadlineNanos)) {
-      throw rollBack(RejectionReason.DEADLINE, late());
+      throw rollBack(ErrorCodes.DEADLINE, late());
     }
   }
 
@@ -270,9 +266,8 @@ public final class Transaction implements AutoCloseable {
       throw rollBackFor(only);
     }
     reportDamage(true, List.of());
-    OutcomeUnknownException unknown =
-        unknown(UnknownOutcomeReason.DEADLINE, problemOf(only)).withCause(causeOf(only.failure()));
-    throw hasAnswered ? unknown.withCode(CommitCodes.RESOURCE_FAILED) : unknown;
+    throw unknown(hasAnswered ? ErrorCodes.RESOURCE_FAILED : ErrorCodes.DEADLINE, problemOf(only))
+        .withCause(causeOf(only.failure()));
   }
 
   private void commitInTwoPhases() {
@@ -311,7 +306,7 @@ public final class Transaction implements AutoCloseable {
         boolean isLate = !branch.hasFailed() || Threads.hasPassed(deadlineNanos);
         Throwable cause = causeOf(branch.failure());
         throw isLate
-            ? rollBack(RejectionReason.DEADLINE, problemOf(branch)).withCause(cause)
+            ? rollBack(ErrorCodes.DEADLINE, problemOf(branch)).withCause(cause)
             : rollBackFor(branch);
       }
     }
@@ -332,25 +327,19 @@ public final class Transaction implements AutoCloseable {
     mayBeCommitted = true;
     try {
       isRecorded = coordinator.commit(term, id, verdict);
-    } catch (NotHeldException e) {
-      term.retire();
-      throw rollBack(RejectionReason.NO_SESSION, "the lock of its coordinator has ended")
-          .withCause(e);
     } catch (RejectedException | RefusedException e) {
-      throw rollBack(
-              e instanceof RejectedException rejected
-                  ? rejected.reason()
-                  : RejectionReason.MEMBERS_UNCHANGED,
-              "the decision was not recorded: " + e.getMessage())
-          .withCodeOf(e)
-          .withCause(e);
+      if (e.code().equals(ErrorCodes.NOT_HELD)) {
+        term.retire();
+        throw rollBack(ErrorCodes.NO_SESSION, "the lock of its coordinator has ended").withCause(e);
+      }
+      throw rollBack(e.code(), "the decision was not recorded: " + e.getMessage()).withCause(e);
     } catch (RuntimeException e) {
       settle(prepared, e);
       return;
     }
     if (!isRecorded) {
       term.retire();
-      throw rollBack(RejectionReason.DEADLINE, "a resolver found it overdue");
+      throw rollBack(ErrorCodes.DEADLINE, "a resolver found it overdue");
     }
   }
 
@@ -362,17 +351,12 @@ public final class Transaction implements AutoCloseable {
       prepared.forEach(Branch::abandon);
       // A write that was applied may still have lost against a resolver's.
       throw unknown(
-              doubt instanceof OutcomeUnknownException it
-                      && it.reason() != UnknownOutcomeReason.RESULT_LOST
-                  ? it.reason()
-                  : UnknownOutcomeReason.DEADLINE,
+              ErrorCodes.COMMIT_UNCONFIRMED,
               "the cluster did not confirm the decision, so resolvers will end all branches alike: "
                   + doubt.getMessage())
-          .withCode(CommitCodes.COMMIT_UNCONFIRMED)
           .withCause(doubt);
     } else if (!isCommit.get()) {
-      throw rollBack(RejectionReason.DEADLINE, "the decision was not recorded in time")
-          .withCause(doubt);
+      throw rollBack(ErrorCodes.DEADLINE, "the decision was not recorded in time").withCause(doubt);
     }
   }
 
@@ -390,11 +374,10 @@ public final class Transaction implements AutoCloseable {
       }
     } catch (RuntimeException e) {
       throw unknown(
-              UnknownOutcomeReason.DEADLINE,
+              ErrorCodes.COMMIT_UNCONFIRMED,
               "it is decided to commit, but "
                   + missing.get(0).problem()
                   + ", and the cluster does not tell whether a resolver has committed that branch")
-          .withCode(CommitCodes.COMMIT_UNCONFIRMED)
           .withCause(e);
     }
     return missing.stream()
@@ -433,32 +416,29 @@ public final class Transaction implements AutoCloseable {
       Threads.LOG.error("could not record a heuristic outcome id={} cause={}", id, e.getMessage());
     }
     coordinator.noteLater(id, isCommit ? inStage(Branch.Stage.DONE) : List.of());
-    throw unknown(
-            UnknownOutcomeReason.DEADLINE, what + "; this heuristic outcome needs an operator")
-        .withCode(CommitCodes.HEURISTIC);
+    throw unknown(ErrorCodes.HEURISTIC, what + "; this heuristic outcome needs an operator");
   }
 
-  private OutcomeUnknownException unknown(UnknownOutcomeReason reason, String why) {
+  private OutcomeUnknownException unknown(String code, String why) {
     return new OutcomeUnknownException(
-        reason, "the outcome of transaction " + id + " is unknown: " + why);
+        code, "the outcome of transaction " + id + " is unknown: " + why);
   }
 
-  private RejectedException rollBack(RejectionReason reason, String why) {
+  private RejectedException rollBack(String code, String why) {
     rollBackBranches();
-    return new RejectedException(reason, "transaction " + id + " is rolled back: " + why);
+    return new RejectedException(code, "transaction " + id + " is rolled back: " + why);
   }
 
   private RejectedException rollBackFor(Branch failed) {
     RejectedException rejected =
         failed.hasVotedAgainst()
-            ? rollBack(RejectionReason.MEMBERS_UNCHANGED, failed.problem())
-                .withCode(CommitCodes.VOTED_AGAINST)
+            ? rollBack(ErrorCodes.VOTED_AGAINST, failed.problem())
             : rollBackForFailure(failed.problem());
     return rejected.withCause(causeOf(failed.failure()));
   }
 
   private RejectedException rollBackForFailure(String why) {
-    return rollBack(RejectionReason.OVERLOADED, why).withCode(CommitCodes.RESOURCE_FAILED);
+    return rollBack(ErrorCodes.RESOURCE_FAILED, why);
   }
 
   private void rollBackBranches() {

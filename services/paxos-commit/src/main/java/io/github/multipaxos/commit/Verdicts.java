@@ -2,12 +2,11 @@ package io.github.multipaxos.commit;
 
 import com.google.protobuf.ByteString;
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
-import io.github.multipaxos.coordination.CoordinationCodes;
 import io.github.multipaxos.coordination.NotHeldException;
 import io.github.multipaxos.coordination.Versioned;
 import io.github.multipaxos.coordination.proto.Reply;
@@ -66,9 +65,7 @@ final class Verdicts {
       case OK -> true;
       case CONFLICT -> false;
       case NOT_HELD -> throw new NotHeldException("no lock is held with token " + id.token());
-      case FULL ->
-          throw new RejectedException(RejectionReason.MEMBERS_UNCHANGED, reply.getMessage())
-              .withCode(CoordinationCodes.STORE_FULL);
+      case FULL -> throw new RejectedException(ErrorCodes.STORE_FULL, reply.getMessage());
       default -> throw RefusedException.invalid(reply.getMessage());
     };
   }

@@ -1,8 +1,8 @@
 package io.github.multipaxos.commit;
 
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.retry.Failures;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
@@ -41,8 +41,7 @@ final class XaErrors {
   static boolean isVoteAgainst(Exception failure) {
     return VOTES.contains(codeOf(failure))
         || failure.getCause() instanceof RefusedException
-        || (failure.getCause() instanceof RejectedException rejected
-            && rejected.reason() == RejectionReason.TOO_LARGE)
+        || (Failures.isRejected(failure.getCause(), ErrorCodes.TOO_LARGE))
         // Not: read-only after a failover, the timeouts of a transaction, an unknown completion.
         || sqlStateOf(failure).matches("(?!25006|25P0[34]|40003)(0A|2[2357D]|4[0245]|P0)...");
   }

@@ -11,10 +11,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -420,8 +420,7 @@ abstract class CommitScenarios extends TwoDatabases {
 
     assertThatThrownBy(forgotten::commit)
         .isInstanceOfSatisfying(
-            RejectedException.class,
-            e -> assertThat(e.reason()).isEqualTo(RejectionReason.DEADLINE));
+            RejectedException.class, e -> assertThat(e.code()).isEqualTo(ErrorCodes.DEADLINE));
     resolver();
     check(row, COMMITTED);
   }
@@ -438,7 +437,7 @@ abstract class CommitScenarios extends TwoDatabases {
       assertThatThrownBy(transaction::commit)
           .isInstanceOf(RejectedException.class)
           .hasMessageContainingAll("'second'", "25P02")
-          .returns(CommitCodes.VOTED_AGAINST, e -> ((Coded) e).code());
+          .returns(ErrorCodes.VOTED_AGAINST, e -> ((PaxosException) e).code());
     }
     resolver();
     check(row, ROLLED_BACK);

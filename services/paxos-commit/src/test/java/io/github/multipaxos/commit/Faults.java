@@ -2,8 +2,8 @@ package io.github.multipaxos.commit;
 
 import static io.github.multipaxos.commit.LockCluster.eventually;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.coordination.proto.Event;
@@ -70,7 +70,7 @@ final class Faults {
 
   static Action timeOut() {
     return () -> {
-      throw new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no reply");
+      throw new OutcomeUnknownException(ErrorCodes.DEADLINE, "no reply");
     };
   }
 

@@ -8,7 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.testkit.process.PostgresProcess;
 import java.sql.Array;
@@ -99,7 +100,7 @@ class GuardTest extends TwoDatabases {
       assertThatThrownBy(() -> Application.execute(transaction, resource, "SELECT 1"))
           .hasMessageContaining("is gone");
       assertThatThrownBy(transaction::commit)
-          .returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code());
+          .returns(ErrorCodes.HEURISTIC, it -> ((PaxosException) it).code());
     }
     assertThat(count(databases.first(), row) + count(databases.second(), row)).isOne();
     awaitNote("heuristic: " + resource);
@@ -126,7 +127,7 @@ class GuardTest extends TwoDatabases {
 
       assertThatThrownBy(slow::get).hasCauseInstanceOf(SQLException.class);
       assertThatThrownBy(transaction::commit)
-          .returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code());
+          .returns(ErrorCodes.HEURISTIC, it -> ((PaxosException) it).code());
     }
   }
 
@@ -202,7 +203,7 @@ class GuardTest extends TwoDatabases {
           isH2 ? connection.unwrap(JdbcConnection.class) : connection.unwrap(PgConnection.class);
       own.createStatement().execute(isH2 ? "ROLLBACK" : "ROLLBACK AND CHAIN");
 
-      assertThatThrownBy(transaction::commit).isInstanceOf(Coded.class);
+      assertThatThrownBy(transaction::commit).isInstanceOf(PaxosException.class);
     }
     assertThat(both()).extracting(it -> count(it, row)).containsOnly(0L);
   }

@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.testkit.process.PostgresProcess;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ class PostgresTest extends TwoDatabases {
     try (Transaction transaction = coordinator().insert(row, LONG)) {
       var unused = catchThrowable(() -> Application.execute(transaction, "first", sql));
       assertThatThrownBy(transaction::commit)
-          .returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code());
+          .returns(ErrorCodes.HEURISTIC, it -> ((PaxosException) it).code());
     }
     assertThat(count(databases.first(), row)).isOne();
   }
@@ -105,7 +106,7 @@ class PostgresTest extends TwoDatabases {
     try (Transaction transaction = it.insert(newRow(), LONG)) {
       Application.execute(transaction, "first", "COMMIT");
       assertThatThrownBy(transaction::rollback)
-          .returns(CommitCodes.HEURISTIC, failure -> ((Coded) failure).code());
+          .returns(ErrorCodes.HEURISTIC, failure -> ((PaxosException) failure).code());
     }
   }
 

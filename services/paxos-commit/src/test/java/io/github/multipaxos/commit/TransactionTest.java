@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -210,7 +210,7 @@ class TransactionTest {
 
       assertThatThrownBy(told::join)
           .cause()
-          .hasFieldOrPropertyWithValue("reason", RejectionReason.NO_SESSION);
+          .hasFieldOrPropertyWithValue("code", ErrorCodes.NO_SESSION);
       assertThat(a.ends).containsExactly("rollback");
       coordinator.close();
     }

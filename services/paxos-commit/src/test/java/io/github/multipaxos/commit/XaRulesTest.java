@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
@@ -111,8 +110,7 @@ class XaRulesTest {
 
     assertThatThrownBy(this::commit)
         .hasMessageContainingAll("is rolled back", "'b'")
-        .returns(CommitCodes.VOTED_AGAINST, it -> ((Coded) it).code())
-        .hasFieldOrPropertyWithValue("reason", RejectionReason.MEMBERS_UNCHANGED);
+        .returns(ErrorCodes.VOTED_AGAINST, it -> ((PaxosException) it).code());
 
     eventually().untilAsserted(() -> assertThat(a.ends).containsExactly("rollback"));
   }
@@ -125,8 +123,7 @@ class XaRulesTest {
     assertThatThrownBy(this::commit)
         .isInstanceOf(OutcomeUnknownException.class)
         .hasMessageContaining("heuristic")
-        .returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code())
-        .hasFieldOrPropertyWithValue("reason", UnknownOutcomeReason.DEADLINE);
+        .returns(ErrorCodes.HEURISTIC, it -> ((PaxosException) it).code());
 
     Application resolver = start(Application.QUICK, b);
     eventually()
@@ -152,8 +149,7 @@ class XaRulesTest {
   void aFailureIsNoVoteAgainst(int code) {
     b.vote = code;
     assertThatThrownBy(this::commit)
-        .returns(CommitCodes.RESOURCE_FAILED, it -> ((Coded) it).code())
-        .hasFieldOrPropertyWithValue("reason", RejectionReason.OVERLOADED);
+        .returns(ErrorCodes.RESOURCE_FAILED, it -> ((PaxosException) it).code());
   }
 
   @Test
@@ -162,8 +158,7 @@ class XaRulesTest {
     try (Transaction transaction = coordinator.commit.begin(LONG)) {
       transaction.enlist("a");
       assertThatThrownBy(transaction::commit)
-          .returns(CommitCodes.RESOURCE_FAILED, it -> ((Coded) it).code())
-          .hasFieldOrPropertyWithValue("reason", UnknownOutcomeReason.DEADLINE);
+          .returns(ErrorCodes.RESOURCE_FAILED, it -> ((PaxosException) it).code());
     }
   }
 
@@ -208,7 +203,8 @@ class XaRulesTest {
           throw (XAException) new XAException(XAException.XAER_RMERR).initCause(new SQLException());
         });
 
-    assertThatThrownBy(this::commit).returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code());
+    assertThatThrownBy(this::commit)
+        .returns(ErrorCodes.HEURISTIC, it -> ((PaxosException) it).code());
   }
 
   @Test
@@ -258,7 +254,7 @@ class XaRulesTest {
     coordinator.faults.at("read.before", Faults.timeOut());
     assertThatThrownBy(this::commit)
         .isInstanceOf(OutcomeUnknownException.class)
-        .returns(CommitCodes.COMMIT_UNCONFIRMED, it -> ((Coded) it).code());
+        .returns(ErrorCodes.COMMIT_UNCONFIRMED, it -> ((PaxosException) it).code());
     config.put(config.list(Verdicts.OPEN).join().firstKey(), "2 other").join();
     coordinator.die();
 

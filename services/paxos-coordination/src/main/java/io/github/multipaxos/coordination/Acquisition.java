@@ -1,16 +1,15 @@
 package io.github.multipaxos.coordination;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Registration;
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.logic.Serial;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.retry.Failures;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -214,9 +213,8 @@ final class Acquisition {
    */
   private boolean goesOn(Throwable failure) {
     return (wish.insists || !wasSent)
-        && failure instanceof PaxosException
-        && holdings.session().end().orElse(null) instanceof RejectedException why
-        && why.reason() == RejectionReason.NO_SESSION
+        && Failures.isOfTheCluster(failure)
+        && Failures.isRejected(holdings.session().end().orElse(null), ErrorCodes.NO_SESSION)
         && !calls.client().session().equals(holdings.session());
   }
 
@@ -278,7 +276,7 @@ final class Acquisition {
         failure -> {
           if (holdings.session().status() == SessionStatus.ENDED) {
             released.complete(false);
-          } else if (failure instanceof PaxosException) {
+          } else if (Failures.isOfTheCluster(failure)) {
             calls.after(RETRY, this::sendRelease);
           } else {
             // A refusal may pass, as when a password is changed, while the session keeps the

@@ -1,9 +1,9 @@
 package io.github.multipaxos.coordination;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
@@ -143,14 +143,14 @@ final class Calls {
 
   /** What the status {@code FULL} means, which depends on the request. */
   enum Full {
-    IDS(RejectionReason.OVERLOADED, RejectionReason.OVERLOADED.name()),
-    PERMITS(RejectionReason.OVERLOADED, CoordinationCodes.TOO_MANY_PERMITS),
-    ENTRIES(RejectionReason.MEMBERS_UNCHANGED, CoordinationCodes.STORE_FULL);
+    IDS(ErrorCodes.OVERLOADED, ErrorCodes.OVERLOADED),
+    PERMITS(ErrorCodes.OVERLOADED, ErrorCodes.TOO_MANY_PERMITS),
+    ENTRIES(ErrorCodes.MEMBERS_UNCHANGED, ErrorCodes.STORE_FULL);
 
-    private final RejectionReason reason;
+    private final String reason;
     private final String code;
 
-    Full(RejectionReason reason, String code) {
+    Full(String reason, String code) {
       this.reason = reason;
       this.code = code;
     }
@@ -159,7 +159,7 @@ final class Calls {
   /** Returns the exception for a reply that no caller expects. */
   static RuntimeException failure(Reply reply, Full full) {
     return reply.getStatus() == Reply.Status.FULL
-        ? new RejectedException(full.reason, reply.getMessage()).withCode(full.code)
+        ? new RejectedException(full.code, reply.getMessage())
         : RefusedException.invalid(reply.getMessage());
   }
 

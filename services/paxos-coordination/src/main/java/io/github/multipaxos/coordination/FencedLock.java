@@ -15,8 +15,9 @@ import java.util.concurrent.locks.Lock;
 /**
  * A {@link DistributedLock} as a {@link Lock}: fair, and reentrant for each thread and name within
  * one {@link Coordination}. Unlike a local lock it can be lost, so pass its {@link #token} to what
- * it protects. After a loss, {@code lock} and {@code unlock} throw a {@link NotHeldException} until
- * the thread has unlocked as often as it had locked. There are no conditions.
+ * it protects. After a loss, {@code lock} and {@code unlock} throw an {@link
+ * IllegalMonitorStateException} until the thread has unlocked as often as it had locked. There are
+ * no conditions.
  *
  * <p>A thread whose session ends while it waits queues again. Otherwise the methods that lock throw
  * what the future of {@link DistributedLock#acquire} fails with.
@@ -110,7 +111,7 @@ public final class FencedLock implements Lock {
    * Unlocks once. The last call waits for the cluster, so that others find the lock free
    * afterwards; after the default timeout it returns, and the release goes on in the background.
    *
-   * @throws NotHeldException if this thread does not hold the lock, or has lost it
+   * @throws IllegalMonitorStateException if this thread does not hold the lock, or has lost it
    */
   @Override
   public void unlock() {
@@ -144,7 +145,7 @@ public final class FencedLock implements Lock {
   /**
    * Returns the fencing token with which this thread holds the lock; reentering does not change it.
    *
-   * @throws NotHeldException if this thread has not locked it
+   * @throws IllegalMonitorStateException if this thread has not locked it
    */
   public long token() {
     return hold().permit().token();
@@ -159,7 +160,8 @@ public final class FencedLock implements Lock {
   private ThreadHolds.Hold hold() {
     ThreadHolds.Hold hold = holds.get(template.getName());
     if (hold == null) {
-      throw new NotHeldException("this thread has not locked '" + template.getName() + "'");
+      throw new IllegalMonitorStateException(
+          "this thread has not locked '" + template.getName() + "'");
     }
     return hold;
   }

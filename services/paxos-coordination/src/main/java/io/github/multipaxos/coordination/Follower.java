@@ -1,8 +1,8 @@
 package io.github.multipaxos.coordination;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.client.Answer;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.logic.LinkedClient;
@@ -116,7 +116,7 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
     }
     if (view.mayPoll()
         && failure instanceof RefusedException refused
-        && refused.code().equals(ClientCodes.TOO_MANY_WATCHES)) {
+        && refused.code().equals(ErrorCodes.TOO_MANY_WATCHES)) {
       calls.after(RETRY, () -> Serial.handOver(executor, this::load));
       return;
     }

@@ -1,7 +1,7 @@
 package io.github.multipaxos.coordination;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.RefusedException;
@@ -77,11 +77,10 @@ final class Holdings implements Follower.View {
     } else if (acquisitions.size() > MAX_ACQUISITIONS) {
       acquisition.fail(
           new RejectedException(
-                  RejectionReason.OVERLOADED,
-                  "this client holds or awaits "
-                      + MAX_ACQUISITIONS
-                      + " permits already; release permits, then retry")
-              .withCode(CoordinationCodes.TOO_MANY_PERMITS));
+              ErrorCodes.TOO_MANY_PERMITS,
+              "this client holds or awaits "
+                  + MAX_ACQUISITIONS
+                  + " permits already; release permits, then retry"));
     } else {
       order(acquisition.name()).add(acquisition);
     }

@@ -1,20 +1,14 @@
 package io.github.multipaxos.coordination;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.client.RefusedException;
 
-/** Thrown when an operation needs a lock that is not held, or no longer. Nothing was changed. */
-public final class NotHeldException extends IllegalMonitorStateException implements Coded {
+/** Thrown when a write needs a lock that is not held, or no longer. Nothing was changed. */
+public final class NotHeldException extends RefusedException {
+  private static final long serialVersionUID = 2L;
 
-  private static final long serialVersionUID = 1L;
-
-  /** Creates an exception with a message that names the lock. */
+  /** Creates an exception with a message that names the lock, and the code {@code NOT_HELD}. */
   public NotHeldException(String message) {
-    super(message);
-  }
-
-  /** Returns {@link CoordinationCodes#NOT_HELD}. */
-  @Override
-  public String code() {
-    return CoordinationCodes.NOT_HELD;
+    super(ErrorCodes.NOT_HELD, message);
   }
 }

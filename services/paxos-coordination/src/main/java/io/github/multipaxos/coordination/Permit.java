@@ -141,8 +141,8 @@ public final class Permit implements Grant {
   }
 
   /** Returns the exception for the use of a permit that is lost. */
-  NotHeldException loss() {
-    return new NotHeldException(
+  IllegalMonitorStateException loss() {
+    return new IllegalMonitorStateException(
         "the "
             + this
             + " was lost, because "

@@ -1,16 +1,16 @@
 package io.github.multipaxos.coordination;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.session.SessionId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -119,7 +119,7 @@ public final class RegisteredEntry implements Registration {
   }
 
   private void onFailure(Throwable failure) {
-    if (firstVersion == 0 && !(failure instanceof PaxosException)) {
+    if (firstVersion == 0 && !Failures.isOfTheCluster(failure)) {
       end(failure);
     } else if (!isOver) {
       if (!hasWarned) {
@@ -127,7 +127,7 @@ public final class RegisteredEntry implements Registration {
         LOG.warn(
             "cannot register, retries key={} cause={}", request.getName(), failure.getMessage());
       }
-      calls.after(failure instanceof PaxosException ? RETRY : Calls.AFTER_REFUSAL, this::write);
+      calls.after(Failures.isOfTheCluster(failure) ? RETRY : Calls.AFTER_REFUSAL, this::write);
     }
   }
 
@@ -180,7 +180,7 @@ public final class RegisteredEntry implements Registration {
               }
               isOver = true;
               written.completeExceptionally(
-                  new RejectedException(RejectionReason.STOPPED, "the registration is closed"));
+                  new RejectedException(ErrorCodes.STOPPED, "the registration is closed"));
             });
   }
 }

@@ -1,8 +1,8 @@
 package io.github.multipaxos.coordination;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.client.logic.Futures;
@@ -73,7 +73,7 @@ final class Writes {
       if (count >= MAX_WAITING || bytes >= MAX_WAITING_BYTES) {
         return CompletableFuture.failedFuture(
             new RejectedException(
-                RejectionReason.OVERLOADED,
+                ErrorCodes.OVERLOADED,
                 count
                     + " writes of this client wait, and its limit is "
                     + (count >= MAX_WAITING
@@ -144,7 +144,7 @@ final class Writes {
     @Override
     protected void start(long leftNanos) {
       if (leftNanos <= 0 || result.isDone()) {
-        fail(new RejectedException(RejectionReason.DEADLINE, TIMED_OUT));
+        fail(new RejectedException(ErrorCodes.DEADLINE, TIMED_OUT));
         return;
       }
       // The session first: if the permit is not lost after that, both are of one cluster.

@@ -224,7 +224,7 @@ class ClientFaultScenarioTest {
       site.heal();
 
       assertThat(lock.isHeldByCurrentThread()).isFalse();
-      assertThatThrownBy(lock::lock).isInstanceOf(NotHeldException.class);
+      assertThatThrownBy(lock::lock).isInstanceOf(IllegalMonitorStateException.class);
       assertThatThrownBy(lock::unlock).hasMessageContaining("was lost");
       assertThatThrownBy(lock::unlock).hasMessageContaining("was lost");
       assertThatThrownBy(lock::unlock).hasMessageContaining("has not locked");

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.logic.ClientClock;
@@ -81,7 +80,7 @@ class FloodedClientTest {
       var result = new CompletableFuture<SessionResponse<Reply>>();
       var response = new SessionResponse<>(1, replyTo(request.command().orElseThrow()));
       if (isDown || timeout.toNanos() < ROUND_TRIP) {
-        var lost = new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no reply");
+        var lost = new OutcomeUnknownException(ErrorCodes.DEADLINE, "no reply");
         clock.after(timeout.toNanos(), () -> result.completeExceptionally(lost));
       } else {
         clock.after(ROUND_TRIP, () -> result.complete(response));
@@ -172,7 +171,7 @@ class FloodedClientTest {
         .isInstanceOfSatisfying(
             RejectedException.class,
             it -> {
-              assertThat(it.reason()).isEqualTo(RejectionReason.OVERLOADED);
+              assertThat(it.code()).isEqualTo(ErrorCodes.OVERLOADED);
               assertThat(it.retryAfter()).isPresent();
             });
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
-import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -28,8 +28,7 @@ class FullStoreTest {
 
       assertThat(failure)
           .cause()
-          .returns(CoordinationCodes.STORE_FULL, it -> ((Coded) it).code())
-          .hasFieldOrPropertyWithValue("reason", RejectionReason.MEMBERS_UNCHANGED);
+          .returns(ErrorCodes.STORE_FULL, it -> ((PaxosException) it).code());
     }
   }
 }

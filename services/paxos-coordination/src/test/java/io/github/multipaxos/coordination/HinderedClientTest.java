@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.logic.Link;
@@ -81,8 +81,7 @@ class HinderedClientTest {
       if (request.command().orElse(null) instanceof SessionCommand.Exec<Request> exec
           && exec.command().hasPut()
           && writesToShed.tryAcquire()) {
-        return CompletableFuture.failedFuture(
-            new RejectedException(RejectionReason.OVERLOADED, "shed"));
+        return CompletableFuture.failedFuture(new RejectedException(ErrorCodes.OVERLOADED, "shed"));
       }
       var node = (PaxosNode<SessionRequest<Request>, SessionResponse<Reply>>) member.node();
       return gate.thenComposeAsync(open -> node.propose(request, timeout));

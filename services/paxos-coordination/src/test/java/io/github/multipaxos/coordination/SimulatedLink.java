@@ -4,11 +4,10 @@ import static io.github.multipaxos.coordination.SimulatedWorld.MILLIS;
 import static io.github.multipaxos.coordination.SimulatedWorld.SECONDS;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.logic.ClusterMemory;
 import io.github.multipaxos.client.logic.Futures;
@@ -169,7 +168,7 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
             it ->
                 it.accept(
                     new RejectedException(
-                        RejectionReason.NO_SESSION, "another cluster", Duration.ZERO)));
+                        ErrorCodes.NO_SESSION, "another cluster", Duration.ZERO)));
     onOtherCluster.run();
   }
 
@@ -228,7 +227,7 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
   }
 
   private static RejectedException noAnswer() {
-    return new RejectedException(RejectionReason.DEADLINE, "no member has answered");
+    return new RejectedException(ErrorCodes.DEADLINE, "no member has answered");
   }
 
   private <T> CompletableFuture<T> attempt(
@@ -237,7 +236,7 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
     Runnable giveUp =
         () ->
             result.completeExceptionally(
-                new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "the reply is missing"));
+                new OutcomeUnknownException(ErrorCodes.DEADLINE, "the reply is missing"));
     Consumer<Connection> send =
         over -> {
           over.onLoss.add(giveUp);

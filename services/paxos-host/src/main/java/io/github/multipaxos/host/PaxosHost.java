@@ -1,12 +1,12 @@
 package io.github.multipaxos.host;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.host.group.Replicas;
 import io.github.multipaxos.host.options.Fleet;
 import io.github.multipaxos.host.options.GroupNames;
@@ -417,7 +417,7 @@ public final class PaxosHost implements AutoCloseable {
                         .ifPresentOrElse(
                             why ->
                                 ready.completeExceptionally(
-                                    new RejectedException(RejectionReason.STOPPED, why)),
+                                    new RejectedException(ErrorCodes.STOPPED, why)),
                             () -> ready.complete(null)));
     return ready;
   }

@@ -1,10 +1,9 @@
 package io.github.multipaxos.host;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.host.disk.HostDirectory;
 import io.github.multipaxos.host.group.Founders;
 import io.github.multipaxos.host.group.HostedGroup;
@@ -237,7 +236,7 @@ final class RunningHost implements HostedGroup.Host {
     synchronized (this) {
       if (next == null || isClosing) {
         return CompletableFuture.failedFuture(
-            new RejectedException(RejectionReason.STOPPED, "the host has stopped"));
+            new RejectedException(ErrorCodes.STOPPED, "the host has stopped"));
       }
       earlier = change;
       change = next;
@@ -247,8 +246,7 @@ final class RunningHost implements HostedGroup.Host {
             .execute(
                 () ->
                     earlier.abandon(
-                        UnknownOutcomeReason.MEMBERS_CHANGED,
-                        "another change was requested on this host"));
+                        ErrorCodes.MEMBERS_CHANGED, "another change was requested on this host"));
       }
       result = next.start(platform.changes());
     }
@@ -349,7 +347,7 @@ final class RunningHost implements HostedGroup.Host {
       if (pending != null) {
         platform
             .changes()
-            .execute(() -> pending.abandon(UnknownOutcomeReason.STOPPED, "the host has stopped"));
+            .execute(() -> pending.abandon(ErrorCodes.STOPPED, "the host has stopped"));
       }
       inquiries.close(failure());
       platform.closeNodes();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
@@ -128,10 +128,10 @@ class ClientPortTest {
     Coordination remote =
         own(Coordination.connect(it -> it.seeds("127.0.0.1:" + server.port()).options(PATIENT)));
     remote.config(Codec.strings()).put("key", "value").join();
-    assertRefused(client(ORDERS, server, "us"), ClientCodes.DENIED, "may not");
-    assertRefused(client(ORDERS, server, ""), ClientCodes.NO_GROUP, "one of them: eu, us");
-    assertRefused(client(ORDERS, server, "asia"), ClientCodes.NO_GROUP, "no group 'asia'");
-    assertRefused(client(ORDERS, server, "spare"), ClientCodes.INVALID, "service 'seats'");
+    assertRefused(client(ORDERS, server, "us"), ErrorCodes.DENIED, "may not");
+    assertRefused(client(ORDERS, server, ""), ErrorCodes.NO_GROUP, "one of them: eu, us");
+    assertRefused(client(ORDERS, server, "asia"), ErrorCodes.NO_GROUP, "no group 'asia'");
+    assertRefused(client(ORDERS, server, "spare"), ErrorCodes.INVALID, "service 'seats'");
     assertThatThrownBy(() -> builder.add(main, Authorizer.allowingAll()))
         .hasMessageContaining("group 'main' already");
   }

@@ -1,15 +1,18 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.Encodings;
 import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
@@ -415,7 +418,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * io.github.multipaxos.PaxosConfig#operationTimeout default timeout}.
    */
   public CompletableFuture<R> propose(C command) {
-    return resultOf(trials.propose(request(command)));
+    return command == null ? noCommand() : resultOf(trials.propose(request(command)));
   }
 
   /**
@@ -425,12 +428,11 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * <p>The future fails with the {@link RefusedException} of {@code apply}; with a {@link
    * io.github.multipaxos.RejectedException} if the command was not applied and may be sent again;
    * and with an {@link io.github.multipaxos.OutcomeUnknownException} if it may have been applied.
-   * That has the code {@code APPLY_FAILED} if {@code apply} of a {@link TableMachine} has thrown.
-   *
-   * @throws IllegalArgumentException if the command cannot be encoded
+   * That has the code {@code APPLY_FAILED} if {@code apply} of a {@link TableMachine} has thrown. A
+   * command that is null or cannot be encoded is refused.
    */
   public CompletableFuture<R> propose(C command, Duration timeout) {
-    return resultOf(trials.propose(request(command), timeout));
+    return command == null ? noCommand() : resultOf(trials.propose(request(command), timeout));
   }
 
   /** Moves the replicated clock, which fires the timers that are due. */
@@ -448,8 +450,11 @@ public final class Replica<S, C, R> implements AutoCloseable {
                 .map(it -> it - at.timeMillis()));
   }
 
+  private CompletableFuture<R> noCommand() {
+    return CompletableFuture.failedFuture(RefusedException.invalid("the command is null"));
+  }
+
   private SessionRequest<C> request(C command) {
-    Objects.requireNonNull(command, "propose(…) needs a command, which is null");
     return SessionRequest.of(0, new SessionCommand.Plain<>(command));
   }
 
@@ -460,7 +465,9 @@ public final class Replica<S, C, R> implements AutoCloseable {
     var unused =
         response.handle(
             (answer, failure) -> {
-              if (failure != null) {
+              if (failure instanceof RejectedException it && it.code().equals(ErrorCodes.INVALID)) {
+                return result.completeExceptionally(Encodings.refusalOf(it));
+              } else if (failure != null) {
                 return result.completeExceptionally(failure);
               }
               Object reply = ((SessionReply.Applied<Object>) answer.reply()).result();

@@ -1,7 +1,7 @@
 package io.github.multipaxos.replica;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.request.Command;
@@ -92,7 +92,7 @@ class Desk extends TableMachine<Desk.State, Desk.Request, Object> {
   /** Returns the code with which a request fails. */
   static String codeOf(CompletableFuture<?> request) {
     return request
-        .handle((any, failure) -> failure == null ? "OK" : ((Coded) failure).code())
+        .handle((any, failure) -> failure == null ? "OK" : ((PaxosException) failure).code())
         .join();
   }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -132,7 +132,7 @@ class DisputedStateTest {
               it ->
                   assertThatThrownBy(it::join)
                       .cause()
-                      .extracting(why -> ((Coded) why).code())
+                      .extracting(why -> ((PaxosException) why).code())
                       .isEqualTo(ErrorCodes.STATE_DISPUTED));
     }
   }

@@ -9,7 +9,6 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.model.NodeId;
@@ -90,7 +89,7 @@ class FullStateTest {
             RejectedException.class,
             it -> {
               assertThat(it.code()).isEqualTo(ErrorCodes.STATE_FULL);
-              assertThat(it.reason()).isEqualTo(RejectionReason.TOO_LARGE);
+              assertThat(it.code()).isEqualTo(ErrorCodes.TOO_LARGE);
             });
   }
 

@@ -3,12 +3,11 @@ package io.github.multipaxos.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
@@ -26,6 +25,7 @@ import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.request.Command;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -92,7 +92,7 @@ class IdempotencyKeysTest {
     RuntimeException failure = ApplyFailure.failureOf(reply);
     return failure == null
         ? String.valueOf(((TypedReply) reply).resultOf(command))
-        : ((Coded) failure).code() + " " + failure;
+        : ((PaxosException) failure).code() + " " + failure;
   }
 
   private byte[] restartAs(TableMachine<?, ?, ?> release) throws IOException {
@@ -157,7 +157,7 @@ class IdempotencyKeysTest {
         .isEqualTo(first)
         .asString()
         .containsSubsequence("Note", "DUPLICATE", "APPLY_FAILED", "null");
-    assertThat(send("1", new Add("b"))).startsWith("KEY_REUSED");
+    assertThat(send("1", new Add("b"))).startsWith("KEY_USED");
     assertThat(served.digest()).isEqualTo(digest);
     now++;
     assertThat(send("2", new Add("a"))).startsWith("Note");
@@ -179,7 +179,7 @@ class IdempotencyKeysTest {
 
     assertThat(served.part(Sampler.class).orElseThrow().statistics().tables().toString())
         .contains("paxos:keys: 101 rows", "paxos:codes: 101 rows");
-    assertThat(send("last", new Clear())).startsWith("KEY_REUSED").contains("has run");
+    assertThat(send("last", new Clear())).startsWith("KEY_USED").contains("has run");
     served.onTime(new Moment(2, now + 100));
     assertThat(served.part(Capacity.Gauge.class).orElseThrow().bytes()).isZero();
     assertThat(served.nextDeadlineMillis()).isEqualTo(Timers.NONE);
@@ -249,7 +249,7 @@ class IdempotencyKeysTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = 13) // An earlier key has no form, and keeps KEY_REUSED.
+  @ValueSource(ints = {12, 13})
   void aRepeatThatAnotherReleaseEncodesDifferentlyLearnsThatTheFirstCommandHasRun(int level)
       throws IOException {
     served = serve(new WithNote());
@@ -277,7 +277,7 @@ class IdempotencyKeysTest {
 
   @ParameterizedTest
   @ValueSource(ints = {9, 0, -1})
-  void aUsedKeyIsALostResultForEarlierClientsAndPrograms(int firstAmount) {
+  void aUsedKeyHasTheTextThatEarlierClientsKnowAndIsNoLostResult(int firstAmount) {
     served = serve(new WithNote());
     send("k", new WithNote.Pay(firstAmount, Optional.of("rent")));
 
@@ -285,13 +285,14 @@ class IdempotencyKeysTest {
         served.apply(logged("k", new WithNote.Pay(5, Optional.empty())), new Moment(1, now));
 
     RefusedException sent = ((ApplyFailure) reply).asRefusal();
-    assertThat(sent.code()).isEqualTo("PAXOS_RESULT_LOST");
+    assertThat(sent)
+        .hasMessageStartingWith("the first command with this idempotency key has run, and was ");
     assertThat(ApplyFailure.failureOf(sent))
         .isInstanceOfSatisfying(
             OutcomeUnknownException.class,
             it -> {
               assertThat(it.code()).isEqualTo("KEY_USED");
-              assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.RESULT_LOST);
+              assertThat(it.mayBeApplied()).isTrue();
             });
   }
 
@@ -302,19 +303,23 @@ class IdempotencyKeysTest {
                 "the first command with this idempotency key has run, and was refused. This one differs from it, and has not run")
             .withCode("LOUD");
 
-    assertThat(ApplyFailure.failureOf(sent))
-        .isInstanceOfSatisfying(
-            OutcomeUnknownException.class, it -> assertThat(it.code()).isEqualTo("KEY_USED"));
+    assertThat(List.of(sent, new RefusedException("another command").withCode("KEY_REUSED")))
+        .extracting(ApplyFailure::failureOf)
+        .allSatisfy(
+            it ->
+                assertThat(it)
+                    .isInstanceOf(OutcomeUnknownException.class)
+                    .returns("KEY_USED", Failures::codeOf));
   }
 
   @Test
-  void anotherValueOrAnotherKindOfCommandIsCertainlyAnotherCommand() {
+  void everyOtherCommandGetsTheSameAnswer() {
     served = serve(new WithNote());
 
     send("k", new WithNote.Pay(9, Optional.of("rent")));
 
-    assertThat(send("k", new WithNote.Pay(900, Optional.of("tea")))).startsWith("KEY_REUSED");
-    assertThat(send("k", new WithNote.Book(0))).startsWith("KEY_REUSED");
+    assertThat(send("k", new WithNote.Pay(900, Optional.of("tea")))).startsWith("KEY_USED");
+    assertThat(send("k", new WithNote.Book(0))).startsWith("KEY_USED");
     assertThat(send("k", new WithNote.Pay(9, Optional.empty())))
         .startsWith("KEY_USED")
         .contains("has not run", "the key was reused");
@@ -391,7 +396,7 @@ class IdempotencyKeysTest {
       Tidy.strips = true;
 
       assertThat(Desk.codeOf(client.call("k", DAY, greet))).isEqualTo("KEY_USED");
-      assertThat(Desk.codeOf(client.call("k", DAY, new Tidy.Greet("Bob")))).isEqualTo("KEY_REUSED");
+      assertThat(Desk.codeOf(client.call("k", DAY, new Tidy.Greet("Bob")))).isEqualTo("KEY_USED");
     } finally {
       Tidy.strips = false;
     }

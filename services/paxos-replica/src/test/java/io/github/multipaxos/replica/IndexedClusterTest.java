@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.replica.run.ServedMachine;
@@ -205,7 +205,7 @@ class IndexedClusterTest {
 
     assertThat(machine.state().timers().parked()).containsExactly("later c=1");
     assertThat(ApplyFailure.failureOf(served.apply("d=1", new Moment(3, 5, 2))))
-        .extracting(it -> ((Coded) it).code())
+        .extracting(it -> ((PaxosException) it).code())
         .isEqualTo(ErrorCodes.DUPLICATE);
     assertThat(machine.state().rows().by(VALUE, "1!")).hasSize(2);
     assertThatThrownBy(() -> with(VALUE).accept(machine))
@@ -287,7 +287,7 @@ class IndexedClusterTest {
 
       assertThatThrownBy(cluster.propose("c=1")::join)
           .cause()
-          .extracting(it -> ((Coded) it).code())
+          .extracting(it -> ((PaxosException) it).code())
           .isEqualTo(ErrorCodes.STATE_FULL);
     }
   }
@@ -310,7 +310,7 @@ class IndexedClusterTest {
         .hasMessageContaining("Its function must depend only on the row");
     assertThat(failure)
         .cause()
-        .extracting(it -> ((Coded) it).code())
+        .extracting(it -> ((PaxosException) it).code())
         .isEqualTo(TestCluster.CHECK_FAILED);
   }
 

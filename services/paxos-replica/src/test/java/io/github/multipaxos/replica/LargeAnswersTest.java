@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.session.SessionCommand;
@@ -163,7 +163,7 @@ class LargeAnswersTest {
   private static void assertFails(CompletableFuture<?> answer, String code) {
     assertThatThrownBy(answer::get)
         .cause()
-        .isInstanceOfSatisfying(Coded.class, it -> assertThat(it.code()).isEqualTo(code));
+        .isInstanceOfSatisfying(PaxosException.class, it -> assertThat(it.code()).isEqualTo(code));
   }
 
   private static final class FirstUpdate implements Flow.Subscriber<Update<Object>> {

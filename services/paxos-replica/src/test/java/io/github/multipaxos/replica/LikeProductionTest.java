@@ -3,7 +3,6 @@ package io.github.multipaxos.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.request.Command;
@@ -71,7 +70,7 @@ class LikeProductionTest {
       client.call(new Register("ann", "a@b")).join();
 
       assertThatThrownBy(() -> client.call(new Find(null)).join())
-          .hasCauseInstanceOf(InvalidCommandException.class)
+          .hasCauseInstanceOf(RefusedException.class)
           .hasMessageContaining("name");
       assertThatThrownBy(client.call(new Mails())::join)
           .hasCauseInstanceOf(RefusedException.class)

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -169,7 +169,7 @@ class ReplicaTest {
               @Override
               public Reply<Set<String>> apply(Command command, Moment at) {
                 assertThat(isAssertion).as("sold out").isFalse();
-                throw new RejectedException(RejectionReason.OVERLOADED, "sold out");
+                throw new RejectedException(ErrorCodes.OVERLOADED, "sold out");
               }
             };
     cluster.found(1);

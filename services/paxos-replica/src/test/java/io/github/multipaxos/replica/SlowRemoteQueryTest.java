@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.Answer;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.ClientServer;
@@ -174,7 +174,7 @@ class SlowRemoteQueryTest {
     assertThatThrownBy(report::join)
         .cause()
         .hasMessageContaining(why)
-        .matches(it -> ((Coded) it).code().equals(ClientCodes.QUERY_NOT_REPEATED));
+        .matches(it -> ((PaxosException) it).code().equals(ErrorCodes.QUERY_NOT_REPEATED));
     assertThat(RUNS).hasValue(1);
   }
 }

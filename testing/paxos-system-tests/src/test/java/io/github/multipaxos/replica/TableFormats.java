@@ -3,8 +3,8 @@ package io.github.multipaxos.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
@@ -157,7 +157,7 @@ public final class TableFormats {
     RuntimeException failure = ApplyFailure.failureOf(reply);
     return failure == null
         ? ((TypedReply) reply).resultOf(new Pay(amount)).toString()
-        : ((Coded) failure).code() + " " + failure.getMessage();
+        : ((PaxosException) failure).code() + " " + failure.getMessage();
   }
 
   private static ServedMachine<?, Object, ?> usedTill(int level) {
@@ -198,7 +198,7 @@ public final class TableFormats {
     assertThat(pay(till, "erased refusal", 0)).startsWith("TOO_LITTLE").doesNotContain("pay more");
     assertThat(pay(till, "result", 7)).isEqualTo("Receipt[number=2, amount=7]");
     assertThat(pay(till, "refusal", 0)).isEqualTo("TOO_LITTLE pay more");
-    assertThat(pay(till, "result", 8)).startsWith("KEY_REUSED");
+    assertThat(pay(till, "result", 8)).startsWith("KEY_USED");
     assertThat(till.digest()).isEqualTo(usedTill(level).digest());
     if (level >= 13) {
       assertThat(pay(till, "further 39", -300)).endsWith("pay more" + "!".repeat(300));

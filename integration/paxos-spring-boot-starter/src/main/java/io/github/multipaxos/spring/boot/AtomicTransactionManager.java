@@ -1,7 +1,7 @@
 package io.github.multipaxos.spring.boot;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.commit.CommitCodes;
 import io.github.multipaxos.commit.JakartaTransactions;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.Status;
@@ -166,7 +166,7 @@ final class AtomicTransactionManager extends JtaTransactionManager {
     Throwable why = rollback.getCause() == null ? null : rollback.getCause().getCause();
     if (why instanceof RejectedException rejected) {
       return HAS_JDBC
-              && rejected.code().equals(CommitCodes.VOTED_AGAINST)
+              && rejected.code().equals(ErrorCodes.VOTED_AGAINST)
               && rejected.getCause() instanceof SQLException refusal
           ? Jdbc.translate(String.valueOf(rejected.getMessage()), refusal)
           : null;

@@ -1,9 +1,6 @@
 package io.github.multipaxos.spring.boot;
 
-import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.PaxosException;
-import io.github.multipaxos.client.RefusedException;
-import io.github.multipaxos.coordination.NotHeldException;
 import io.github.multipaxos.port.Problem;
 import io.github.multipaxos.replica.http.Problems;
 import java.util.concurrent.CompletionException;
@@ -29,20 +26,11 @@ final class HttpAnswers {
     this.problems = new Problems(log);
   }
 
-  @ExceptionHandler({
-    PaxosException.class,
-    RefusedException.class,
-    NotHeldException.class,
-    InvalidCommandException.class
-  })
+  @ExceptionHandler(PaxosException.class)
   ResponseEntity<ProblemDetail> answer(Exception thrown) throws Exception {
     Throwable failure = thrown;
     while (failure != null && isEnvelope(failure)) {
       failure = failure.getCause();
-    }
-    if (failure instanceof NotHeldException notHeld) { // The status port serves no locks.
-      return entityOf(
-          Problem.refused(409, notHeld.code(), "A lock that the request needs is not held."));
     }
     // Anything else is a bug, or is wrapped by the application, whose exception decides.
     return entityOf(problems.of(failure).orElseThrow(() -> thrown));

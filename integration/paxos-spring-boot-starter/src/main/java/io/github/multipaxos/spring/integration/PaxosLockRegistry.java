@@ -2,7 +2,6 @@ package io.github.multipaxos.spring.integration;
 
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.FencedLock;
-import io.github.multipaxos.coordination.NotHeldException;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -14,10 +13,10 @@ import org.springframework.integration.support.locks.LockRegistry;
  * A {@link LockRegistry} of fair locks that are reentrant for each thread, and end with the session
  * of a dead process. It keeps nothing for a lock that is free. Thread-safe.
  *
- * <p>The locks behave like a {@link FencedLock}, except that locking again throws a {@link
- * NotHeldException} as soon as the session is in jeopardy. A {@code LockRegistryLeaderInitiator}
- * therefore steps down at its next heartbeat. With Spring Integration 7, declare the registry as
- * {@code LockRegistry<?>}.
+ * <p>The locks behave like a {@link FencedLock}, except that locking again throws an {@link
+ * IllegalMonitorStateException} as soon as the session is in jeopardy. A {@code
+ * LockRegistryLeaderInitiator} therefore steps down at its next heartbeat. With Spring Integration
+ * 7, declare the registry as {@code LockRegistry<?>}.
  */
 public final class PaxosLockRegistry implements LockRegistry {
 
@@ -54,7 +53,7 @@ public final class PaxosLockRegistry implements LockRegistry {
   /**
    * Returns the fencing token with which this thread holds the lock of a key.
    *
-   * @throws NotHeldException if this thread has not locked it
+   * @throws IllegalMonitorStateException if this thread has not locked it
    */
   public long token(Object key) {
     return coordination.lock(nameOf(key)).asLock().token();
@@ -100,7 +99,7 @@ public final class PaxosLockRegistry implements LockRegistry {
     private boolean requireValid() {
       if (!fenced.isHeldByCurrentThread()) {
         fenced.unlock();
-        throw new NotHeldException(
+        throw new IllegalMonitorStateException(
             "the lock '" + name + "' may be lost, because the cluster does not answer; unlock it");
       }
       return true;

@@ -1,12 +1,13 @@
 package io.github.multipaxos.spring.shedlock;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Versioned;
+import io.github.multipaxos.retry.Failures;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -47,13 +48,13 @@ public final class PaxosLockProvider implements ExtensibleLockProvider {
   /** A shorter lock may run out during any ordinary answer, and would then never be granted. */
   private static final Duration BRIEF = Duration.ofSeconds(1);
 
-  private static final Set<RejectionReason> PASSING =
+  private static final Set<String> PASSING =
       Set.of(
-          RejectionReason.DEADLINE,
-          RejectionReason.NO_QUORUM,
-          RejectionReason.NO_SESSION,
-          RejectionReason.OVERLOADED,
-          RejectionReason.STORAGE);
+          ErrorCodes.DEADLINE,
+          ErrorCodes.NO_QUORUM,
+          ErrorCodes.NO_SESSION,
+          ErrorCodes.OVERLOADED,
+          ErrorCodes.STORAGE);
 
   private final Config<String> entries;
   private final String prefix;
@@ -210,7 +211,7 @@ public final class PaxosLockProvider implements ExtensibleLockProvider {
           boolean mayPass =
               e.getCause() instanceof OutcomeUnknownException
                   || (e.getCause() instanceof RejectedException rejected
-                      && PASSING.contains(rejected.reason()));
+                      && PASSING.contains(Failures.groupOf(rejected)));
           if (!mayPass || held.isOver() || Thread.currentThread().isInterrupted()) {
             throw e;
           }

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.catchException;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.ErrorCodes;
-import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.Encodings;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +29,7 @@ class HttpAnswersTest {
     for (String thing : List.of("Gift", "Hold.note", "Gift")) {
       var answer =
           answers.answer(
-              new RejectedException(RejectionReason.MEMBERS_UNCHANGED, "member 2 lacks " + thing)
-                  .withCode(ErrorCodes.UNREADABLE_COMMAND));
+              new RejectedException(ErrorCodes.UNREADABLE_COMMAND, "member 2 lacks " + thing));
 
       assertThat(answer.getStatusCode().value()).isEqualTo(409);
       assertThat(String.valueOf(answer.getBody())).contains("upgraded").doesNotContain(thing);
@@ -51,8 +49,8 @@ class HttpAnswersTest {
               throw new IllegalArgumentException("Hold.seat is null");
             },
             bytes -> "");
-    Exception invalid = catchException(() -> InvalidCommandException.encodeOrThrow(codec, "hold"));
-    var against = new RejectedException(RejectionReason.MEMBERS_UNCHANGED, "rolled back");
+    Exception invalid = catchException(() -> Encodings.encode(codec, "hold"));
+    var against = new RejectedException(ErrorCodes.MEMBERS_UNCHANGED, "rolled back");
     Method handler = new ExceptionHandlerMethodResolver(HttpAnswers.class).resolveMethod(invalid);
 
     assertThat(handler).isNotNull();
@@ -76,17 +74,14 @@ class HttpAnswersTest {
 
   @Test
   void tellsTheCallerNotToRepeatASkippedCommand() throws Exception {
-    var answer =
-        answers.answer(
-            new RejectedException(RejectionReason.TOO_LARGE, "skipped")
-                .withCode(ErrorCodes.COMMAND_SKIPPED));
+    var answer = answers.answer(new RejectedException(ErrorCodes.COMMAND_SKIPPED, "skipped"));
 
     assertThat(answer.getStatusCode().value()).isEqualTo(422);
   }
 
   @Test
   void aUsedKeyIsAConflictThatInvitesNoRetry() throws Exception {
-    var failure = Objects.requireNonNull(ApplyFailure.failureOf(ApplyFailure.ofOtherForm("")));
+    var failure = Objects.requireNonNull(ApplyFailure.failureOf(ApplyFailure.ofUsedKey("")));
 
     var answer = answers.answer(failure);
 
@@ -103,9 +98,9 @@ class HttpAnswersTest {
     "TOO_LARGE, TOO_LARGE, the result has 3000000 bytes; ask for less at once, 413",
     "TOO_LARGE, TOO_LARGE, the request has 3000000 bytes, 413"
   })
-  void answersEachBoundWithItsStatus(
-      RejectionReason reason, String code, String message, int status) throws Exception {
-    var answer = answers.answer(new RejectedException(reason, message).withCode(code));
+  void answersEachBoundWithItsStatus(String reason, String code, String message, int status)
+      throws Exception {
+    var answer = answers.answer(new RejectedException(code, message));
 
     assertThat(answer.getStatusCode().value()).isEqualTo(status);
     assertThat(String.valueOf(answer.getBody())).contains(code).doesNotContain(message);

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
@@ -98,12 +97,12 @@ class PaxosLockProviderTest {
                           return reply;
                         });
               } else if (method.getName().equals("exec") && losesReplies) {
-                var lost = new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "lost");
+                var lost = new OutcomeUnknownException(ErrorCodes.DEADLINE, "lost");
                 return ((CompletableFuture<?>) result)
                     .thenCompose(reply -> CompletableFuture.failedFuture(lost));
               } else if (method.getName().equals("query") && failsReads) {
                 return CompletableFuture.failedFuture(
-                    new RejectedException(RejectionReason.DEADLINE, "no quorum"));
+                    new RejectedException(ErrorCodes.DEADLINE, "no quorum"));
               }
               return result;
             }));
@@ -202,7 +201,7 @@ class PaxosLockProviderTest {
     SimpleLock lock = provider.lock(atMost(HOUR)).orElseThrow();
     beforeNextReply.set(
         () -> {
-          throw new RejectedException(RejectionReason.DEADLINE, "no quorum");
+          throw new RejectedException(ErrorCodes.DEADLINE, "no quorum");
         });
 
     assertThat(lock.extend(HOUR, Duration.ZERO)).isPresent();

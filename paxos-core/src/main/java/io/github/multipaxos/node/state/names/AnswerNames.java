@@ -68,12 +68,7 @@ public final class AnswerNames {
       } else if (wasBare && gap.what().contains(value)) {
         return new Mistake(problem + gap.what().replace(value, "its value"), change.otherwise());
       }
-      // A removal costs an answer no stored values, but misleads the clients that still read it.
-      String repair =
-          gap.repair()
-              .replaceFirst(
-                  "; if it is obsolete, (put @RemovedComponents\\S* on [^ ,]*).*",
-                  "; only once no client reads it, $1");
+      String repair = gap.repairOfAnswer();
       return new Mistake(problem + gap.what(), repair + ". Or else " + change.otherwise());
     }
 

@@ -74,8 +74,13 @@ public final class TypeGaps {
    * @param use it matters to the values that have this {@linkplain TypeGraph#use use}
    * @param what the thing that the reader cannot read
    * @param repair the change of the reader that closes the gap
+   * @param repairOfAnswer the same if the reader is a client, for whom a removal has another price
    */
-  public record Gap(Kind kind, String use, String what, String repair) {
+  public record Gap(Kind kind, String use, String what, String repair, String repairOfAnswer) {
+
+    Gap(Kind kind, String use, String what, String repair) {
+      this(kind, use, what, repair, repair);
+    }
 
     /** Returns whether the reader fails without having said so. */
     boolean isMistake() {
@@ -267,15 +272,19 @@ public final class TypeGaps {
       boolean isOptional = isRecord && !from.required.contains(name);
       Kind unknown = isOptional ? Kind.NEW_OPTIONAL : Kind.UNREADABLE;
       String noun = from.kind.equals("enum") ? "the constant " : "the type ";
+      String keep = "keep it; if it was renamed, put @StoredName(\"" + name + "\") on it; ";
       gaps.add(
           new Gap(
               to.removed.contains(name) ? Kind.GIVEN_UP : unknown,
               place,
               (isRecord ? "the component " : noun) + place,
-              "keep it; if it was renamed, put @StoredName(\""
-                  + name
-                  + "\") on it; if it is obsolete, "
-                  + (isPartOfKey ? newKey() : removal(to, name) + lossByRemoval(from, name))));
+              keep
+                  + "if it is obsolete, "
+                  + (isPartOfKey ? newKey() : removal(to, name) + lossByRemoval(from, name)),
+              keep
+                  + (isPartOfKey
+                      ? "if it is obsolete, " + newKey()
+                      : "only once no client reads it, " + removal(to, name))));
     }
   }
 

@@ -3,9 +3,9 @@ package io.github.multipaxos.node.state.skip;
 import static io.github.multipaxos.node.state.skip.SkipAdvice.bounded;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.SkippedCommand;
+import io.github.multipaxos.failure.NotSkippable;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandRun;
@@ -43,9 +43,6 @@ public final class BadCommands<C> {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final int MAX_CAUSES = 16;
   private static final int MAX_SHOWN = 20;
-
-  /** The code with which the sessions report a failure outside of the command. */
-  private static final String NOT_SKIPPABLE = "NOT_SKIPPABLE";
 
   private final NodeSettings<C, ?> settings;
   private final Codec<C> codec;
@@ -272,7 +269,7 @@ public final class BadCommands<C> {
       String advice = calls.advice(command.name(), mark.pastOf(command.place()));
       return unlessFatal(new StateMachineFailure(summary, ". " + heap + advice, thrown), thrown);
     }
-    if (thrown instanceof Coded coded && coded.code().equals(NOT_SKIPPABLE)) {
+    if (thrown instanceof NotSkippable) {
       return new StateMachineFailure(
           summary + ". No setting helps, because the command is not the cause; " + repair, thrown);
     }

@@ -1,8 +1,8 @@
 package io.github.multipaxos.examples.kv.resp;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.examples.kv.store.Query;
 import io.github.multipaxos.examples.kv.store.Reply;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class FailureReplies {
   static Reply reply(Throwable failure, RequestAction action) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof RejectedException rejected) {
-      boolean overloaded = rejected.reason() == RejectionReason.OVERLOADED;
+      boolean overloaded = rejected.code().equals(ErrorCodes.OVERLOADED);
       return error(overloaded ? "OVERLOADED" : "REJECTED", rejected.getMessage());
     }
     if (isQuery(action)) {

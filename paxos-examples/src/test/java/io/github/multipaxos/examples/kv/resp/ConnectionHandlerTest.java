@@ -3,8 +3,8 @@ package io.github.multipaxos.examples.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.examples.kv.store.Blob;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -226,7 +226,7 @@ class ConnectionHandlerTest {
 
   @Test
   void rejectsAReadInABatchWithAnUnknownOutcome() {
-    store.failWith(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "late"));
+    store.failWith(new OutcomeUnknownException(ErrorCodes.DEADLINE, "late"));
 
     send("SET k 1", "GET k", "PING");
 

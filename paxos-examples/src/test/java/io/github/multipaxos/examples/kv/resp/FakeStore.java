@@ -1,12 +1,12 @@
 package io.github.multipaxos.examples.kv.resp;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.examples.kv.store.KvCodec;
 import io.github.multipaxos.examples.kv.store.KvCommand;
 import io.github.multipaxos.examples.kv.store.KvSessions;
@@ -107,7 +107,7 @@ final class FakeStore implements KvStore {
       wanted = edit.wanted().members();
     } catch (IllegalArgumentException e) {
       return CompletableFuture.failedFuture(
-          new RejectedException(RejectionReason.MEMBERS_UNCHANGED, e.getMessage()));
+          new RejectedException(ErrorCodes.MEMBERS_UNCHANGED, e.getMessage()));
     }
     return CompletableFuture.completedFuture(Replies.OK);
   }

@@ -3,8 +3,8 @@ package io.github.multipaxos.examples.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.examples.kv.store.KvSessions;
 import java.io.IOException;
 import java.time.Duration;
@@ -120,7 +120,7 @@ class PrefixCommandsTest {
 
   @Test
   void advisesARetryAfterAnUnknownOutcome() throws IOException {
-    store.failWith(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "late"));
+    store.failWith(new OutcomeUnknownException(ErrorCodes.DEADLINE, "late"));
 
     assertThat(ask("SESSION EXEC 1-0 1 INCR n"))
         .isEqualTo("-UNKNOWN late; send the same command again, to any node, to get its result");

@@ -4,11 +4,10 @@ import static io.github.multipaxos.examples.kv.resp.RawClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -294,12 +293,12 @@ class RespServerTest {
 
   @Test
   void reportsWhetherAFailedRequestMayHaveBeenApplied() throws IOException {
-    store.failWith(new RejectedException(RejectionReason.OVERLOADED, "too much\r\nat 1"));
+    store.failWith(new RejectedException(ErrorCodes.OVERLOADED, "too much\r\nat 1"));
     assertThat(client.ask("SET", "k", "v")).isEqualTo("-OVERLOADED too much  at 1");
     assertThat(client.ask("GET", "k")).isEqualTo("-OVERLOADED too much  at 1");
-    store.failWith(new RejectedException(RejectionReason.STOPPED, "closed"));
+    store.failWith(new RejectedException(ErrorCodes.STOPPED, "closed"));
     assertThat(client.ask("SET", "k", "v")).isEqualTo("-REJECTED closed");
-    store.failWith(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no answer"));
+    store.failWith(new OutcomeUnknownException(ErrorCodes.DEADLINE, "no answer"));
     assertThat(client.ask("SET", "k", "v")).isEqualTo("-UNKNOWN no answer");
     assertThat(client.ask("GET", "k")).isEqualTo("-REJECTED the read failed: no answer");
     store.failWith(new IllegalStateException("bug"));

@@ -3,11 +3,10 @@ package io.github.multipaxos.examples.kv.resp;
 import static io.github.multipaxos.examples.kv.resp.RawClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -212,7 +211,7 @@ class TransactionCommandsTest {
   /** Without a reply to {@code WATCH} it is unknown whether the keys have changed. */
   @Test
   void appliesNothingAfterAFailedWatch() throws IOException {
-    store.failWith(new RejectedException(RejectionReason.OVERLOADED, "busy"));
+    store.failWith(new RejectedException(ErrorCodes.OVERLOADED, "busy"));
     assertThat(ask("WATCH k")).isEqualTo("-OVERLOADED busy");
     store.failWith(null);
     ask("MULTI");
@@ -225,7 +224,7 @@ class TransactionCommandsTest {
   void reportsAnUnknownOutcomeOfATransaction() throws IOException {
     ask("MULTI");
     ask("SET a 1");
-    store.failWith(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "late"));
+    store.failWith(new OutcomeUnknownException(ErrorCodes.DEADLINE, "late"));
 
     assertThat(ask("EXEC"))
         .isEqualTo(

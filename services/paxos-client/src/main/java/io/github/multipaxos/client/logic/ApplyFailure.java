@@ -2,8 +2,6 @@ package io.github.multipaxos.client.logic;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.wrapper.Undone;
 import java.util.Objects;
@@ -15,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApplyFailure implements Undone {
 
-  /** Clients recognize the refusal by its code and this text, so neither ever changes. */
+  /** Clients of 6a99f207 recognize the refusal by its code and this text, and tables store both. */
   private static final String TEXT =
       "the state machine has thrown an exception; see the log of a member";
 
@@ -25,14 +23,21 @@ public final class ApplyFailure implements Undone {
   private static final String LOST_TEXT =
       "the command with this idempotency key was applied, but its result was too large to keep, has been erased, or is that of another release; read the state instead";
 
+  /** The code of a command whose key another command has used (rule SV6). */
+  private static final String USED = "PAXOS_KEY_USED";
+
   /**
-   * Clients recognize {@link ClientCodes#KEY_USED} by this start of a text, so it never changes.
+   * On the wire of 6a99f207, only this start of the text tells a used key from a lost result. Its
+   * clients need it, and its members send it with the code {@link #LOST}.
    */
-  private static final String USED =
+  private static final String USED_TEXT =
       "the first command with this idempotency key has run, and was ";
 
+  /** The members of 6a99f207 refuse most commands with a used key with this code. */
+  private static final String REUSED = "KEY_REUSED";
+
   private static final String NOT_RUN =
-      ". This one differs from it, and has not run. Either the key was reused for another operation, or a deployment has changed the command; read the state to learn which";
+      ". This one differs from it, and has not run. Either the key was reused for another operation, or the same operation was sent in another form; read the state to learn which";
 
   private final Throwable cause;
 
@@ -65,27 +70,18 @@ public final class ApplyFailure implements Undone {
   }
 
   /**
-   * Returns the reply to a command that may be another release's encoding of the first one with its
-   * key (rule SV6). It travels as a lost result, because a caller might answer a refusal with a new
-   * key.
+   * Returns the reply to a command that differs from the first one with its key (rule SV6). Its
+   * caller gets an unknown outcome, because it might answer a refusal with a new key.
    *
    * @param code that of the first command's failure, or an empty text
    */
-  public static RefusedException ofOtherForm(String code) {
-    return used(code.isEmpty() ? "applied" : "undone with the code " + code);
-  }
-
-  /** Returns such a reply where the outcome of the first command is not at hand. */
-  public static RefusedException ofRewritten() {
-    return used("applied or refused");
-  }
-
-  private static RefusedException used(String outcome) {
-    return refusal(LOST, USED + outcome + NOT_RUN);
+  public static RefusedException ofUsedKey(String code) {
+    return refusal(
+        USED, USED_TEXT + (code.isEmpty() ? "applied" : "undone with the code " + code) + NOT_RUN);
   }
 
   private static RefusedException refusal(String code, String text) {
-    return code.equals(ClientCodes.DENIED)
+    return code.equals(ErrorCodes.DENIED)
         ? RefusedException.denied(text)
         : new RefusedException(text).withCode(code);
   }
@@ -99,15 +95,12 @@ public final class ApplyFailure implements Undone {
               .withCause(failure.cause);
     } else if (reply instanceof RefusedException refusal) {
       String text = Objects.requireNonNullElse(refusal.getMessage(), LOST_TEXT);
-      if (text.startsWith(USED)) { // An earlier member sends it with the first refusal's code.
-        return new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, text)
-            .withCode(ClientCodes.KEY_USED);
-      } else if (refusal.code().equals(LOST)) {
-        return new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, text);
-      }
-      boolean isFailure =
-          refusal.code().equals(ErrorCodes.APPLY_FAILED) && TEXT.equals(refusal.getMessage());
-      return isFailure ? unknown(TEXT) : refusal;
+      return switch (text.startsWith(USED_TEXT) ? USED : refusal.code()) {
+        case USED, REUSED -> new OutcomeUnknownException(ErrorCodes.KEY_USED, text);
+        case LOST -> new OutcomeUnknownException(ErrorCodes.RESULT_LOST, text);
+        case ErrorCodes.APPLY_FAILED -> unknown(text);
+        default -> refusal;
+      };
     }
     return null;
   }
@@ -121,9 +114,8 @@ public final class ApplyFailure implements Undone {
 
   private static OutcomeUnknownException unknown(String what) {
     return new OutcomeUnknownException(
-            UnknownOutcomeReason.DEADLINE,
-            what + ". The command has no effect, unless the members run different releases")
-        .withCode(ErrorCodes.APPLY_FAILED);
+        ErrorCodes.APPLY_FAILED,
+        what + ". The command has no effect, unless the members run different releases");
   }
 
   @Override

@@ -1,13 +1,12 @@
 package io.github.multipaxos.client.logic;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.retry.CallQueue;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.RetryTimer;
@@ -61,8 +60,8 @@ final class Attempts implements RetryPolicy, RetryTimer {
     }
 
     @Override
-    public boolean meansStopped(RejectionReason reason) {
-      return Attempts.this.meansStopped(reason);
+    public boolean meansStopped(String code) {
+      return Attempts.this.meansStopped(code);
     }
   }
 
@@ -143,15 +142,19 @@ final class Attempts implements RetryPolicy, RetryTimer {
     if (isClosed) {
       return true;
     } else if (failure instanceof OutcomeUnknownException unknown) {
-      return unknown.reason() == UnknownOutcomeReason.RESULT_LOST
-          || (unknown.reason() == UnknownOutcomeReason.STOPPED && !link.hasOtherMembers());
+      return Failures.groupOf(unknown).equals(ErrorCodes.RESULT_LOST)
+          || (Failures.groupOf(unknown).equals(ErrorCodes.STOPPED) && !link.hasOtherMembers());
     }
     return !(failure instanceof RejectedException rejected)
-        || rejected.code().equals(ClientCodes.QUERY_NOT_REPEATED)
-        || switch (rejected.reason()) {
-          case TOO_LARGE, INSIDE_STATE_MACHINE, MEMBERS_UNCHANGED -> true;
-          case NO_SESSION -> rejected.retryAfter().isEmpty();
-          case STOPPED, REMOVED, WITNESS -> !link.hasOtherMembers();
+        || rejected.code().equals(ErrorCodes.QUERY_NOT_REPEATED)
+        || switch (Failures.groupOf(rejected)) {
+          case ErrorCodes.TOO_LARGE,
+              ErrorCodes.INSIDE_STATE_MACHINE,
+              ErrorCodes.MEMBERS_UNCHANGED ->
+              true;
+          case ErrorCodes.NO_SESSION -> rejected.retryAfter().isEmpty();
+          case ErrorCodes.STOPPED, ErrorCodes.REMOVED, ErrorCodes.WITNESS ->
+              !link.hasOtherMembers();
           default -> false;
         };
   }
@@ -162,8 +165,8 @@ final class Attempts implements RetryPolicy, RetryTimer {
   }
 
   @Override
-  public boolean meansStopped(RejectionReason reason) {
-    return reason == RejectionReason.STOPPED || reason == RejectionReason.REMOVED;
+  public boolean meansStopped(String code) {
+    return code.equals(ErrorCodes.STOPPED) || code.equals(ErrorCodes.REMOVED);
   }
 
   @Override

@@ -1,12 +1,12 @@
 package io.github.multipaxos.client.logic;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -111,7 +111,7 @@ final class ClientState<C, R, E> {
       last.onOtherCluster(
           LiveSession.noSession(
                   "the servers now belong to another cluster, for instance a restored one")
-              .withCode(ClientCodes.OTHER_CLUSTER));
+              .withCode(ErrorCodes.OTHER_CLUSTER));
     }
   }
 
@@ -183,15 +183,16 @@ final class ClientState<C, R, E> {
           failure ->
               result.completeExceptionally(
                   failure instanceof OutcomeUnknownException
-                      ? timedOut("the query got no answer: " + failure.getMessage())
-                          .withCodeOf(failure)
+                      ? new RejectedException(
+                          Failures.exactCode(failure, ErrorCodes.DEADLINE),
+                          "the query got no answer: " + failure.getMessage())
                       : failure));
       return result;
     }
   }
 
   private static RejectedException timedOut(String message) {
-    return new RejectedException(RejectionReason.DEADLINE, message);
+    return new RejectedException(ErrorCodes.DEADLINE, message);
   }
 
   void watch(
@@ -246,6 +247,6 @@ final class ClientState<C, R, E> {
   }
 
   private static RejectedException stopped() {
-    return new RejectedException(RejectionReason.STOPPED, "the client is closed");
+    return new RejectedException(ErrorCodes.STOPPED, "the client is closed");
   }
 }

@@ -1,8 +1,10 @@
 package io.github.multipaxos.client.logic;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.InvalidCommandException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.retry.Failures;
 import java.util.Objects;
 
 /**
@@ -30,9 +32,9 @@ public final class Encodings<C> {
     this.isComplete = !codec.names().isEmpty();
   }
 
-  /** Encodes a request, and throws as {@code propose} does if that fails. */
+  /** Encodes a request, or throws a {@link RefusedException}. */
   public Bytes of(C request) {
-    return Bytes.wrap(InvalidCommandException.encodeOrThrow(codec, request));
+    return Bytes.wrap(Encodings.encode(codec, request));
   }
 
   /** Returns a request as a member would decode it; itself if that might be another one. */
@@ -46,5 +48,19 @@ public final class Encodings<C> {
     } catch (Exception | Error e) {
       return request; // whoever needs the codec for it reports that
     }
+  }
+
+  /** Encodes a request, or throws a {@link RefusedException} that says why it cannot. */
+  public static <C> byte[] encode(Codec<C> codec, C request) {
+    try {
+      return Failures.encode(codec, request);
+    } catch (RejectedException e) {
+      throw refusalOf(e);
+    }
+  }
+
+  /** Returns the refusal for a request that a node has found invalid. A node knows no refusals. */
+  public static RefusedException refusalOf(RejectedException invalid) {
+    return RefusedException.causedBy(invalid).withCause(invalid.getCause());
   }
 }

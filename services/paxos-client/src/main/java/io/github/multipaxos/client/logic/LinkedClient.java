@@ -85,7 +85,9 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
       Duration timeout,
       Executor callbacks,
       Function<Answer<R>, T> view) {
-    Objects.requireNonNull(command, "exec(…) needs a command, which is null");
+    if (command == null) {
+      return refused("the command is null");
+    }
     CallTracer.Span span = state.beginSpan(command);
     return span == null
         ? session.exec(command, timeout, null, callbacks, view)
@@ -98,18 +100,24 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
       String key, Duration retention, Command<?, T> command) {
     Objects.requireNonNull(key, "call(…) needs an idempotency key, which is null");
     Objects.requireNonNull(retention, "call(…) needs a retention, which is null");
-    Objects.requireNonNull(command, "call(…) needs a command, which is null");
+    if (command == null) {
+      return refused("the command is null");
+    }
     Keyed keyed = new Keyed(key, TimeUnit.MILLISECONDS.convert(retention), command, null);
     String problem = keyed.problem();
-    return problem == null
-        ? (CompletableFuture<T>) exec((C) keyed)
-        : CompletableFuture.failedFuture(RefusedException.invalid(problem));
+    return problem == null ? (CompletableFuture<T>) exec((C) keyed) : refused(problem);
+  }
+
+  private static <T> CompletableFuture<T> refused(String problem) {
+    return CompletableFuture.failedFuture(RefusedException.invalid(problem));
   }
 
   @Override
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
     Objects.requireNonNull(level, "query(…) needs a level of consistency, which is null");
-    Objects.requireNonNull(query, "query(…) needs a query, which is null");
+    if (query == null) {
+      return refused("the query is null");
+    }
     CallTracer.Span span = state.beginSpan(query);
     return span == null
         ? ask(level, query, timeout, null)

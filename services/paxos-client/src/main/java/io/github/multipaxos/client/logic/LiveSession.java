@@ -1,16 +1,15 @@
 package io.github.multipaxos.client.logic;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.SessionAttempt;
@@ -108,18 +107,16 @@ final class LiveSession<C, R> {
                 failure instanceof RuntimeException lasting
                         && (lasting instanceof RefusedException || isStopped(lasting))
                     ? lasting
-                    : noSession("no session could be opened: " + failure.getMessage())
-                        .withCodeOf(failure)));
+                    : noSession("no session could be opened: " + failure.getMessage(), failure)));
   }
 
   private void onOpened(Timed<R> timed) {
     if (!(timed.response().reply() instanceof SessionReply.Opened<R> opened)) {
       end(
           new RejectedException(
-                  RejectionReason.OVERLOADED,
-                  "the cluster has as many sessions as its limit allows; close clients that are not"
-                      + " needed, and use one client in each process")
-              .withCode(ErrorCodes.TOO_MANY_SESSIONS));
+              ErrorCodes.TOO_MANY_SESSIONS,
+              "the cluster has as many sessions as its limit allows; close clients that are not"
+                  + " needed, and use one client in each process"));
     } else if (end == null) {
       ttlNanos = opened.ttlMillis() * MILLIS;
       renewed = timed.sent();
@@ -150,8 +147,7 @@ final class LiveSession<C, R> {
         },
         failure -> {
           lastFailure = String.valueOf(failure.getMessage());
-          isDisputed =
-              failure instanceof Coded coded && coded.code().equals(ErrorCodes.STATE_DISPUTED);
+          isDisputed = Failures.codeOf(failure).equals(ErrorCodes.STATE_DISPUTED);
           if (Retry.isOverload(failure)
               && command instanceof SessionCommand.Exec<C> it
               && isWide(it)) {
@@ -217,8 +213,7 @@ final class LiveSession<C, R> {
     RuntimeException ended = end;
     return ended == null
         ? propose(command, encoded, trace, timeout)
-        : CompletableFuture.failedFuture(
-            noSession(String.valueOf(ended.getMessage())).withCodeOf(ended));
+        : CompletableFuture.failedFuture(noSession(String.valueOf(ended.getMessage()), ended));
   }
 
   /** Every reply tells whether the session lives. Called in a serial task. */
@@ -298,8 +293,8 @@ final class LiveSession<C, R> {
           renewNotBeforeNanos = context.clock().nanos() + RetryPolicy.pauseAfter(failure);
           if (failure instanceof RefusedException || isStopped(failure)) {
             end(
-                noSession("session " + id + " cannot be renewed: " + failure.getMessage())
-                    .withCodeOf(failure));
+                noSession(
+                    "session " + id + " cannot be renewed: " + failure.getMessage(), failure));
           }
           check();
         });
@@ -307,8 +302,8 @@ final class LiveSession<C, R> {
 
   private boolean isStopped(Throwable failure) {
     return failure instanceof RejectedException rejected
-        && (context.attempts().meansStopped(rejected.reason())
-            || rejected.reason() == RejectionReason.WITNESS)
+        && (context.attempts().meansStopped(Failures.groupOf(rejected))
+            || Failures.groupOf(rejected).equals(ErrorCodes.WITNESS))
         && !context.link().hasOtherMembers();
   }
 
@@ -383,7 +378,7 @@ final class LiveSession<C, R> {
   /** Ends the session for this client, whatever the cluster thinks. Called in a serial task. */
   void end(RuntimeException why) {
     if (end == null) {
-      if (!(why instanceof RejectedException it && it.reason() == RejectionReason.STOPPED)) {
+      if (!Failures.isRejected(why, ErrorCodes.STOPPED)) {
         LOG.warn("the session has ended cause={}", why.getMessage());
       }
       end = why;
@@ -406,6 +401,11 @@ final class LiveSession<C, R> {
   }
 
   static RejectedException noSession(String message) {
-    return new RejectedException(RejectionReason.NO_SESSION, message);
+    return new RejectedException(ErrorCodes.NO_SESSION, message);
+  }
+
+  /** Returns the rejection for a missing session, with the code of its cause if that says more. */
+  static RejectedException noSession(String message, @Nullable Throwable cause) {
+    return noSession(message).withCode(Failures.exactCode(cause, ErrorCodes.NO_SESSION));
   }
 }

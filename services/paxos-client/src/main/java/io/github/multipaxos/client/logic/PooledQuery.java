@@ -2,13 +2,14 @@ package io.github.multipaxos.client.logic;
 
 import static io.github.multipaxos.timing.RequestType.NO_CODE;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.request.Query;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.timing.QueryTimer;
 import io.github.multipaxos.timing.RequestOutcome;
 import io.github.multipaxos.wrapper.QueryPool;
@@ -145,7 +146,7 @@ public final class PooledQuery<T> {
     if (!pool.offer(task, isFirstInLine)) {
       fail(
           new RejectedException(
-              RejectionReason.OVERLOADED,
+              ErrorCodes.OVERLOADED,
               QueryPool.MAX_WAITING
                   + " queries wait for a thread; retry after a pause, or raise query-threads",
               Duration.ofMillis(100)));
@@ -204,7 +205,7 @@ public final class PooledQuery<T> {
   private synchronized boolean waitsOnAfter(Throwable failure) {
     version = null;
     isReading = false;
-    return failure instanceof RejectedException it && it.reason() == RejectionReason.OVERLOADED;
+    return Failures.isRejected(failure, ErrorCodes.OVERLOADED);
   }
 
   private void run() {
@@ -247,7 +248,7 @@ public final class PooledQuery<T> {
     if (isAbandoned.getAsBoolean() || result.isCancelled()) {
       times.count(RequestOutcome.ABANDONED, NO_CODE);
     } else if (failure instanceof RejectedException rejected) {
-      boolean isTimeout = rejected.reason() == RejectionReason.DEADLINE;
+      boolean isTimeout = Failures.groupOf(rejected).equals(ErrorCodes.DEADLINE);
       times.count(
           isTimeout ? RequestOutcome.TIMEOUT : RequestOutcome.REJECTED,
           isTimeout ? NO_CODE : rejected.code());
@@ -262,11 +263,11 @@ public final class PooledQuery<T> {
   private RejectedException timedOut() {
     if (source.isClosed()) {
       return new RejectedException(
-          RejectionReason.STOPPED,
+          ErrorCodes.STOPPED,
           "the query was ended, because its replica has closed; send it to another member");
     }
     return new RejectedException(
-        RejectionReason.DEADLINE,
+        ErrorCodes.DEADLINE,
         isAbandoned.getAsBoolean()
             ? "the query was ended, because its connection has closed; send it to another member"
             : "the query has not ended within the remaining "

@@ -5,12 +5,11 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.logic.LiveSession.Stamp;
 import io.github.multipaxos.client.logic.LiveSession.Timed;
 import io.github.multipaxos.retry.CallQueue;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.session.SessionCommand;
@@ -130,7 +129,7 @@ final class SessionCommands<C, R> {
           session == null
                   && owner.isDisputed()
                   && why instanceof RejectedException late
-                  && late.reason() == RejectionReason.DEADLINE
+                  && late.code().equals(ErrorCodes.DEADLINE)
               ? late.withCode(ErrorCodes.STATE_DISPUTED)
               : why);
     }
@@ -307,21 +306,19 @@ final class SessionCommands<C, R> {
   /** Returns the failure of a command that an earlier attempt may have applied. */
   private Throwable unknown(Throwable last) {
     if (last instanceof OutcomeUnknownException unknown) {
-      if (closed == null || unknown.reason() != UnknownOutcomeReason.DEADLINE) {
+      if (closed == null || !Failures.groupOf(unknown).equals(ErrorCodes.DEADLINE)) {
         return unknown;
       }
-      boolean isStopped =
-          closed instanceof RejectedException why && why.reason() == RejectionReason.STOPPED;
+      boolean isStopped = Failures.isRejected(closed, ErrorCodes.STOPPED);
       return new OutcomeUnknownException(
-              isStopped ? UnknownOutcomeReason.STOPPED : UnknownOutcomeReason.NO_SESSION,
-              "the command may have been applied, and cannot be repeated: " + closed.getMessage())
-          .withCodeOf(unknown)
-          .withCodeOf(closed);
+          Failures.exactCode(
+              closed,
+              Failures.exactCode(unknown, isStopped ? ErrorCodes.STOPPED : ErrorCodes.NO_SESSION)),
+          "the command may have been applied, and cannot be repeated: " + closed.getMessage());
     }
     return new OutcomeUnknownException(
-            UnknownOutcomeReason.DEADLINE,
-            "an earlier attempt may have been applied; the last one failed: " + last.getMessage())
-        .withCodeOf(last);
+        Failures.exactCode(last, ErrorCodes.DEADLINE),
+        "an earlier attempt may have been applied; the last one failed: " + last.getMessage());
   }
 
   private void onCompleted(Call<?> call, @Nullable Throwable failure) {
@@ -339,18 +336,15 @@ final class SessionCommands<C, R> {
   private PaxosException failureOf(SessionReply<R> reply, boolean mayBeApplied) {
     if (reply instanceof SessionReply.ResultDropped) {
       return new OutcomeUnknownException(
-          UnknownOutcomeReason.RESULT_LOST,
+          ErrorCodes.RESULT_LOST,
           "the command was applied, but its result was too large to store or has been dropped, or its codec has failed");
     }
     return mayBeApplied
         ? new OutcomeUnknownException(
-                UnknownOutcomeReason.NO_SESSION,
-                "an earlier attempt may have been applied; session "
-                    + session
-                    + " has expired since")
-            .withCodeOf(closed)
-        : LiveSession.noSession("the command was not applied: session " + session + " has expired")
-            .withCodeOf(closed);
+            Failures.exactCode(closed, ErrorCodes.NO_SESSION),
+            "an earlier attempt may have been applied; session " + session + " has expired since")
+        : LiveSession.noSession(
+            "the command was not applied: session " + session + " has expired", closed);
   }
 
   /** Fails the commands that were not sent. The others may end their present attempts, briefly. */
@@ -360,7 +354,7 @@ final class SessionCommands<C, R> {
     List<Call<?>> sent = inFlight.stream().filter(call -> !call.hasEnded).toList();
     if (!sent.isEmpty()) {
       Throwable failure =
-          unknown(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no reply has come"));
+          unknown(new OutcomeUnknownException(ErrorCodes.DEADLINE, "no reply has come"));
       giveUp =
           context
               .clock()

@@ -3,11 +3,10 @@ package io.github.multipaxos.client.logic;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
-import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionCommand;
@@ -141,17 +140,19 @@ public final class Trials<C, T> {
     } else if (waitingBytes > MAX_BYTES) {
       return CompletableFuture.failedFuture(
           new RejectedException(
-              RejectionReason.OVERLOADED,
+              ErrorCodes.OVERLOADED,
               "too many commands wait to be tried, because the tables of a member are full;"
                   + " retry after a pause",
               Duration.ofMillis(100)));
     }
     // The caller may change its command as soon as this method has returned.
     Codec<C> codec = service.requests();
-    Bytes bytes =
-        request
-            .encoded()
-            .orElseGet(() -> Bytes.wrap(InvalidCommandException.encodeOrThrow(codec, command)));
+    Bytes bytes;
+    try {
+      bytes = request.encoded().orElseGet(() -> Bytes.wrap(Encodings.encode(codec, command)));
+    } catch (PaxosException e) {
+      return CompletableFuture.failedFuture(e);
+    }
     Subject<C> tables = subject;
     Supplier<CompletableFuture<Effect>> trial =
         capacity.whyFull() == null || service.isUrgent(command)
@@ -195,7 +196,7 @@ public final class Trials<C, T> {
     Effect effect = tables.tryOut(() -> service.requests().decode(bytes.buffer()), session, next);
     if (effect == Effect.GROWTH
         || (effect != Effect.SHRINKAGE && effect != Effect.REPETITION && capacity.isOverrun())) {
-      throw new RejectedException(RejectionReason.TOO_LARGE, why).withCode(ErrorCodes.STATE_FULL);
+      throw new RejectedException(ErrorCodes.STATE_FULL, why);
     }
     return effect;
   }
@@ -302,7 +303,7 @@ public final class Trials<C, T> {
           left.isNegative()
               ? CompletableFuture.failedFuture(
                   new RejectedException(
-                      RejectionReason.DEADLINE,
+                      ErrorCodes.DEADLINE,
                       "the request timed out behind the trials of a full cluster; retry"))
               : node.propose(passed.request, left);
     } catch (RuntimeException | Error e) { // The requests behind it must not wait for ever.

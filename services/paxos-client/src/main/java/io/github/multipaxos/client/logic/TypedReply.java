@@ -1,9 +1,8 @@
 package io.github.multipaxos.client.logic;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 
@@ -30,9 +29,8 @@ public interface TypedReply {
               + e
               + ")";
       throw isQuery
-          ? RefusedException.invalid(message).withCode(ClientCodes.UNREADABLE_REPLY)
-          : new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, message)
-              .withCode(ClientCodes.UNREADABLE_REPLY);
+          ? RefusedException.invalid(message).withCode(ErrorCodes.UNREADABLE_REPLY)
+          : new OutcomeUnknownException(ErrorCodes.UNREADABLE_REPLY, message);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.github.multipaxos.client.member;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
@@ -315,8 +315,7 @@ final class Acceptor {
       if (listening != null) {
         var unused = listening.close();
       }
-      RejectedException why =
-          new RejectedException(RejectionReason.STOPPED, "the server is closing");
+      RejectedException why = new RejectedException(ErrorCodes.STOPPED, "the server is closing");
       for (Lane lane : lanes) {
         // From the loop, because a loop that shuts down closes its sockets before it runs its
         // tasks.

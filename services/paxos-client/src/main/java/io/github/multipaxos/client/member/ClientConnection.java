@@ -2,9 +2,9 @@ package io.github.multipaxos.client.member;
 
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Parser;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.FramedConnection;
@@ -302,7 +302,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
   }
 
   private static RejectedException late(String message, Duration limit) {
-    return new RejectedException(RejectionReason.DEADLINE, message + limit.toSeconds() + " s");
+    return new RejectedException(ErrorCodes.DEADLINE, message + limit.toSeconds() + " s");
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.github.multipaxos.client.member;
 
-import io.github.multipaxos.client.ClientCodes;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import java.util.List;
@@ -75,6 +75,6 @@ record Doors(List<Door> all) {
         choices.stream().limit(MAX_NAMED).map(it -> it.group).collect(Collectors.joining(", "));
     return RefusedException.invalid(
             message + ": " + names + (choices.size() > MAX_NAMED ? ", …" : ""))
-        .withCode(ClientCodes.NO_GROUP);
+        .withCode(ErrorCodes.NO_GROUP);
   }
 }

@@ -7,14 +7,11 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
-import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
@@ -22,6 +19,7 @@ import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionRequest;
 import java.time.Duration;
@@ -123,24 +121,6 @@ final class Gate<C, R, E> {
         .withEncoded(Bytes.wrap(bytes));
   }
 
-  /**
-   * Withdraws a {@code KEY_REUSED} if this member has logged other bytes than the client has sent,
-   * because the member that admitted the first use may not have changed them (rule SV6).
-   */
-  @SuppressWarnings("unchecked") // the codec that carries one refusal carries any
-  R certain(R result, Wire.Exec exec) {
-    Object cause = result instanceof ApplyFailure failure ? failure.cause() : result;
-    if (cause instanceof RefusedException it && it.code().equals(ClientCodes.KEY_REUSED)) {
-      C sent = decode(exec.getCommand());
-      if (sent instanceof Keyed
-          && !ByteString.copyFrom(endpoint.service().requests().encode(sent))
-              .equals(exec.getCommand())) {
-        return (R) ApplyFailure.ofRewritten();
-      }
-    }
-    return result;
-  }
-
   /** Runs a query. Throws if it is not run. */
   <T> CompletableFuture<Answer<T>> query(
       String principal,
@@ -223,10 +203,9 @@ final class Gate<C, R, E> {
   static Throwable namingTimeLimit(Wire.Request query, Throwable failure) {
     if (query.getTimeoutMillis() > Protocol.MAX_TIMEOUT_MILLIS
         && failure instanceof RejectedException it
-        && it.reason() == RejectionReason.DEADLINE
-        && it.code().equals(RejectionReason.DEADLINE.name())) {
+        && it.code().equals(ErrorCodes.DEADLINE)) {
       return new RejectedException(
-          RejectionReason.DEADLINE,
+          ErrorCodes.DEADLINE,
           "the query has not ended within the fixed limit of "
               + Protocol.MAX_TIMEOUT_MILLIS / 1000
               + " s, which no timeout raises; ask for less at once");
@@ -239,8 +218,7 @@ final class Gate<C, R, E> {
     return failure instanceof RejectedException it
             && Messages.meansGone(it)
             && endpoint.node().status().failure().isEmpty()
-        ? new RejectedException(it.reason(), String.valueOf(it.getMessage()))
-            .withCode(Protocol.CLOSING)
+        ? new RejectedException(Failures.CLOSING, String.valueOf(it.getMessage()))
         : failure;
   }
 
@@ -283,7 +261,7 @@ final class Gate<C, R, E> {
 
   /** Returns what a method of this class has thrown, as the client gets it. */
   static RuntimeException refusal(Throwable thrown) {
-    if (thrown instanceof RefusedException || thrown instanceof PaxosException) {
+    if (thrown instanceof PaxosException) {
       return (RuntimeException) thrown;
     }
     return RefusedException.invalid(

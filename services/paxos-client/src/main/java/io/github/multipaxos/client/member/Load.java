@@ -1,12 +1,13 @@
 package io.github.multipaxos.client.member;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.port.Budget;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.LostResults;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
@@ -84,15 +85,14 @@ final class Load {
   }
 
   static RejectedException overload(String message) {
-    return new RejectedException(RejectionReason.OVERLOADED, message, PAUSE);
+    return new RejectedException(ErrorCodes.OVERLOADED, message, PAUSE);
   }
 
   /** Counts a failure, and returns it as the client gets it. */
   Wire.Failure report(Throwable failure) {
     if (failure instanceof RefusedException) {
       refused.increment();
-    } else if (failure instanceof RejectedException it
-        && it.reason() == RejectionReason.OVERLOADED) {
+    } else if (Failures.isRejected(failure, ErrorCodes.OVERLOADED)) {
       overloaded.increment();
     }
     return Messages.failure(failure);

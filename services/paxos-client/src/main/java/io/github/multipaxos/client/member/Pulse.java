@@ -9,7 +9,6 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
@@ -108,7 +107,7 @@ final class Pulse {
             ? "the node has stopped, and its log says why"
             : details.health().reasons().stream().findFirst().orElse("it reaches no quorum");
     RejectedException refusal =
-        new RejectedException(RejectionReason.NO_QUORUM, "the member cannot serve: " + why);
+        new RejectedException(ErrorCodes.NO_QUORUM, "the member cannot serve: " + why);
     boolean isDisputed =
         details.warnings().stream().anyMatch(it -> it.code().equals(NodeWarning.STATE_DISPUTED));
     return isDisputed ? refusal.withCode(ErrorCodes.STATE_DISPUTED) : refusal;

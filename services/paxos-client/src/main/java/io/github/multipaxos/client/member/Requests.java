@@ -2,9 +2,9 @@ package io.github.multipaxos.client.member;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.CallTracer;
@@ -200,7 +200,7 @@ final class Requests<C, R> {
       int more = Math.max(0, total - size);
       if (total > limits.payloadBytes()) {
         throw new RejectedException(
-            RejectionReason.TOO_LARGE,
+            ErrorCodes.TOO_LARGE,
             "the request has "
                 + total
                 + " bytes; send at most "
@@ -313,7 +313,7 @@ final class Requests<C, R> {
       send(failed(id, lost));
     } else if (reply instanceof SessionReply.Applied<R> applied) {
       try {
-        out.setResult(encode(gate.certain(applied.result(), request.getExec())));
+        out.setResult(encode(applied.result()));
         out.setWindow(gate.endpoint().window(limits.wideCommands()));
       } catch (RejectedException e) {
         out.setResultDropped(Protocol.EMPTY);
@@ -355,7 +355,7 @@ final class Requests<C, R> {
               + Protocol.MAX_RESULT_BYTES
               + " bytes; ask for less at once";
       gate.onTooLarge(problem);
-      throw new RejectedException(RejectionReason.TOO_LARGE, problem);
+      throw new RejectedException(ErrorCodes.TOO_LARGE, problem);
     }
     return UnsafeByteOperations.unsafeWrap(encoded);
   }

@@ -2,10 +2,9 @@ package io.github.multipaxos.client.member;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.CallTracer;
 import io.github.multipaxos.client.logic.TraceHeaders;
@@ -66,9 +65,9 @@ final class ServedSpan {
     } else if (reply instanceof SessionReply.Applied<?> applied) {
       end(ApplyFailure.failureOf(applied.result()));
     } else if (reply instanceof SessionReply.Rejected) {
-      end(new RejectedException(RejectionReason.NO_SESSION, "the session rejects the request"));
+      end(new RejectedException(ErrorCodes.NO_SESSION, "the session rejects the request"));
     } else {
-      end(new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, "the result is dropped"));
+      end(new OutcomeUnknownException(ErrorCodes.RESULT_LOST, "the result is dropped"));
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.github.multipaxos.client.member;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Loops;
@@ -118,7 +118,7 @@ final class Watches<E> {
                 + limit
                 + "; cancel some, watch a shorter prefix in place of many, or raise"
                 + " maxWatchesPerConnection and maxWatches")
-        .withCode(ClientCodes.TOO_MANY_WATCHES);
+        .withCode(ErrorCodes.TOO_MANY_WATCHES);
   }
 
   void demand(Wire.Demand demand) {

@@ -3,15 +3,13 @@ package io.github.multipaxos.client.remote;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.github.multipaxos.Consistency;
-import io.github.multipaxos.InvalidCommandException;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.logic.Encodings;
 import io.github.multipaxos.client.logic.TraceHeaders;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
@@ -157,8 +155,7 @@ final class Call<T> {
   }
 
   private static <C> ByteString encode(Service<C, ?, ?> service, C request) {
-    return UnsafeByteOperations.unsafeWrap(
-        InvalidCommandException.encodeOrThrow(service.requests(), request));
+    return UnsafeByteOperations.unsafeWrap(Encodings.encode(service.requests(), request));
   }
 
   private static <R> R result(Service<?, R, ?> service, Wire.Reply reply) {
@@ -207,13 +204,11 @@ final class Call<T> {
     } catch (Throwable e) {
       String message =
           "the client cannot decode the result; give it the codec of the members (" + e + ")";
-      UnknownOutcomeReason reason =
-          reply.hasResult() ? UnknownOutcomeReason.RESULT_LOST : UnknownOutcomeReason.DEADLINE;
+      String reason = reply.hasResult() ? ErrorCodes.RESULT_LOST : ErrorCodes.DEADLINE;
       fail(
           isQuery
-              ? RefusedException.invalid(message).withCode(ClientCodes.UNREADABLE_REPLY)
-              : new OutcomeUnknownException(reason, message)
-                  .withCode(ClientCodes.UNREADABLE_REPLY));
+              ? RefusedException.invalid(message).withCode(ErrorCodes.UNREADABLE_REPLY)
+              : new OutcomeUnknownException(ErrorCodes.UNREADABLE_REPLY, message));
       return;
     }
     stopTimer();
@@ -224,8 +219,8 @@ final class Call<T> {
   void abandon(String message) {
     fail(
         server == null || isQuery
-            ? new RejectedException(RejectionReason.DEADLINE, message)
-            : new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, message));
+            ? new RejectedException(ErrorCodes.DEADLINE, message)
+            : new OutcomeUnknownException(ErrorCodes.DEADLINE, message));
   }
 
   void onRunning(long millis) {
@@ -256,15 +251,14 @@ final class Call<T> {
             : "client.repeat-queries is false";
     fail(
         new RejectedException(
-                RejectionReason.DEADLINE,
-                "the query got no answer, and is not repeated because "
-                    + why
-                    + "; read the log of "
-                    + server
-                    + " before you send it again ("
-                    + cause
-                    + ")")
-            .withCode(ClientCodes.QUERY_NOT_REPEATED));
+            ErrorCodes.QUERY_NOT_REPEATED,
+            "the query got no answer, and is not repeated because "
+                + why
+                + "; read the log of "
+                + server
+                + " before you send it again ("
+                + cause
+                + ")"));
   }
 
   /** Fails a call that was sent, at its deadline. */

@@ -1,7 +1,7 @@
 package io.github.multipaxos.client.remote;
 
 import com.google.protobuf.ByteString;
-import io.github.multipaxos.client.ClientCodes;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
@@ -142,7 +142,7 @@ public final class RemoteClient {
      * io.github.multipaxos.client.member.ClientServer.Builder#add serve several}. A node without a
      * host is the group {@code main}. By default the client reaches a server's first endpoint if
      * that runs its service, and else the only one that does. Servers without the group refuse the
-     * client with {@link ClientCodes#NO_GROUP}.
+     * client with {@link ErrorCodes#NO_GROUP}.
      *
      * @throws IllegalArgumentException if no group can have this name
      */

@@ -3,9 +3,7 @@ package io.github.multipaxos.client.remote;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.Encodings;
@@ -185,9 +183,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
     } else if (navigator.current() != null) {
       call.abandon("the request timed out behind earlier requests of this client");
     } else if (navigator.isDisputed()) {
-      call.fail(
-          new RejectedException(RejectionReason.DEADLINE, unreachable())
-              .withCode(ErrorCodes.STATE_DISPUTED));
+      call.fail(new RejectedException(ErrorCodes.STATE_DISPUTED, unreachable()));
     } else {
       call.abandon(unreachable());
     }
@@ -288,8 +284,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   /** It names a pause, because queries and watches go on with the other cluster. */
   private static RejectedException otherCluster() {
     return new RejectedException(
-            RejectionReason.NO_SESSION, "the servers now belong to another cluster", Duration.ZERO)
-        .withCode(ClientCodes.OTHER_CLUSTER);
+        ErrorCodes.OTHER_CLUSTER, "the servers now belong to another cluster", Duration.ZERO);
   }
 
   private void failWaiting(Throwable why) {
@@ -339,6 +334,6 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   }
 
   private static RejectedException closed() {
-    return new RejectedException(RejectionReason.STOPPED, "the client is closed");
+    return new RejectedException(ErrorCodes.STOPPED, "the client is closed");
   }
 }

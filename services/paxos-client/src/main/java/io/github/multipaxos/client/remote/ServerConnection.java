@@ -1,15 +1,15 @@
 package io.github.multipaxos.client.remote;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.FramedConnection;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.transport.netty.loop.TlsAlert;
 import io.netty.channel.Channel;
@@ -221,7 +221,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
                   "it runs a release without groups, so it has no group '"
                       + wanted
                       + "'; upgrade it, or give the client no group")
-              .withCode(ClientCodes.NO_GROUP));
+              .withCode(ErrorCodes.NO_GROUP));
       return;
     }
     welcome = received;
@@ -315,7 +315,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     if (call.size > welcome.getMaxPayloadBytes()) {
       call.fail(
           new RejectedException(
-              RejectionReason.TOO_LARGE,
+              ErrorCodes.TOO_LARGE,
               "the request has "
                   + call.size
                   + " bytes; send at most "
@@ -408,7 +408,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     }
     return call.isSlow()
         && failure instanceof RejectedException it
-        && it.reason() != RejectionReason.TOO_LARGE;
+        && !Failures.groupOf(it).equals(ErrorCodes.TOO_LARGE);
   }
 
   /** A slow query may be what has stopped its member, unless that says otherwise. */
@@ -419,8 +419,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   /** A member with a full disk may go on pinging, although it takes no keep-alive. */
   private void leaveIfGone(RuntimeException failure) {
-    if (Messages.meansGone(failure)
-        || (failure instanceof RejectedException it && it.reason() == RejectionReason.STORAGE)) {
+    if (Messages.meansGone(failure) || (Failures.isRejected(failure, ErrorCodes.STORAGE))) {
       leave(new IOException(failure.getMessage(), failure));
     }
   }
@@ -533,6 +532,6 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
       }
     }
     List.copyOf(watches.values())
-        .forEach(watch -> watch.fail(new RejectedException(RejectionReason.DEADLINE, message)));
+        .forEach(watch -> watch.fail(new RejectedException(ErrorCodes.DEADLINE, message)));
   }
 }

@@ -1,7 +1,7 @@
 package io.github.multipaxos.client.remote;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +44,7 @@ final class WaitingCalls {
   RejectedException overload(Call<?> call) {
     Line line = lineOf(call);
     return new RejectedException(
-        RejectionReason.OVERLOADED,
+        ErrorCodes.OVERLOADED,
         line.calls.size()
             + " requests of this client, with "
             + (line.bytes >> 20)

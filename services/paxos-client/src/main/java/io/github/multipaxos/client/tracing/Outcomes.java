@@ -1,7 +1,7 @@
 package io.github.multipaxos.client.tracing;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.RefusedException;
 import java.util.HashSet;
@@ -34,7 +34,7 @@ final class Outcomes {
     if (failure instanceof RefusedException refusal) {
       return bounded(refusal.code());
     }
-    return failure instanceof Coded coded ? coded.code() : "none";
+    return failure instanceof PaxosException coded ? coded.code() : "none";
   }
 
   private synchronized String bounded(String code) {

@@ -25,10 +25,11 @@ import java.util.Objects;
  *
  * <p>The span's name and the tag {@code type} are the simple name of the request's class. The tag
  * {@code outcome} is {@code success}, {@code refused}, {@code rejected}, {@code unknown}, {@code
- * cancelled} or {@code failed}. The tag {@code code} is the {@linkplain io.github.multipaxos.Coded
- * code} of the failure, or {@code none}. After 100 different codes of refusals, further ones appear
- * as {@code other}. The error of a span has only these two tags as its message. An observation has
- * no content of a request, no idempotency key and no message of an exception.
+ * cancelled} or {@code failed}. The tag {@code code} is the {@linkplain
+ * io.github.multipaxos.PaxosException#code code} of the failure, or {@code none}. After 100
+ * different codes of refusals, further ones appear as {@code other}. The error of a span has only
+ * these two tags as its message. An observation has no content of a request, no idempotency key and
+ * no message of an exception.
  *
  * <p>Watches, the lock service, and {@code propose} and {@code read} of a {@code Replica} are not
  * observed.

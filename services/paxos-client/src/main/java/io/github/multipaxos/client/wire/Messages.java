@@ -1,13 +1,13 @@
 package io.github.multipaxos.client.wire;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.failure.Codes;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.session.SessionId;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -45,12 +45,12 @@ public final class Messages {
       out.setKind(refused.isDenied() ? Wire.Failure.Kind.DENIED : Wire.Failure.Kind.INVALID);
     } else if (failure instanceof RejectedException rejected) {
       out.setKind(Wire.Failure.Kind.REJECTED)
-          .setReason(rejected.reason().name())
+          .setReason(Failures.groupOf(rejected))
           .setRetryAfterMillis(rejected.retryAfter().map(Duration::toMillis).orElse(0L));
     } else if (failure instanceof OutcomeUnknownException unknown) {
-      out.setReason(unknown.reason().name());
+      out.setReason(Failures.groupOf(unknown));
     }
-    if (failure instanceof Coded coded && !coded.code().equals(codeOf(out))) {
+    if (failure instanceof PaxosException coded && !coded.code().equals(codeOf(out))) {
       out.setCode(coded.code());
     }
     return out.build();
@@ -58,20 +58,20 @@ public final class Messages {
 
   /** Returns the code of a failure, which a server sends only if it differs from the default. */
   private static String codeOf(Wire.FailureOrBuilder failure) {
-    if (Coded.FORM.matcher(failure.getCode()).matches()) {
+    if (Codes.FORM.matcher(failure.getCode()).matches()) {
       return failure.getCode();
     }
     String reason = failure.getReason();
-    boolean isNamed = Coded.FORM.matcher(reason).matches();
+    boolean isNamed = Codes.FORM.matcher(reason).matches();
     return switch (failure.getKind()) {
-      case INVALID -> ClientCodes.INVALID;
-      case DENIED -> ClientCodes.DENIED;
-      case REJECTED -> isNamed ? reason : RejectionReason.OVERLOADED.name();
-      case UNKNOWN, UNRECOGNIZED -> isNamed ? reason : UnknownOutcomeReason.DEADLINE.name();
+      case INVALID -> ErrorCodes.INVALID;
+      case DENIED -> ErrorCodes.DENIED;
+      case REJECTED -> isNamed ? reason : ErrorCodes.OVERLOADED;
+      case UNKNOWN, UNRECOGNIZED -> isNamed ? reason : ErrorCodes.DEADLINE;
     };
   }
 
-  /** Converts a failure. A reason of a later release becomes the code of one that is retried. */
+  /** Converts a failure. A rejection with a code of a later release is retried. */
   public static RuntimeException exception(Wire.Failure failure) {
     String message = harmless(failure.getMessage());
     long pause = Math.min(failure.getRetryAfterMillis(), MAX_RETRY_AFTER_MILLIS);
@@ -79,18 +79,11 @@ public final class Messages {
     return switch (failure.getKind()) {
       case INVALID ->
           RefusedException.invalid(message)
-              .withCode(isOldWatchLimit(failure) ? ClientCodes.TOO_MANY_WATCHES : code);
+              .withCode(isOldWatchLimit(failure) ? ErrorCodes.TOO_MANY_WATCHES : code);
       case DENIED -> RefusedException.denied(message).withCode(code);
       case REJECTED ->
-          new RejectedException(
-                  named(failure.getReason(), RejectionReason.OVERLOADED),
-                  message,
-                  pause > 0 ? Duration.ofMillis(pause) : null)
-              .withCode(code);
-      case UNKNOWN, UNRECOGNIZED ->
-          new OutcomeUnknownException(
-                  named(failure.getReason(), UnknownOutcomeReason.DEADLINE), message)
-              .withCode(code);
+          new RejectedException(code, message, pause > 0 ? Duration.ofMillis(pause) : null);
+      case UNKNOWN, UNRECOGNIZED -> new OutcomeUnknownException(code, message);
     };
   }
 
@@ -102,24 +95,13 @@ public final class Messages {
     return failure.getCode().isEmpty() && failure.getMessage().endsWith(", or raise maxWatches");
   }
 
-  private static <T extends Enum<T>> T named(String name, T otherwise) {
-    try {
-      return Enum.valueOf(otherwise.getDeclaringClass(), name);
-    } catch (IllegalArgumentException e) {
-      return otherwise;
-    }
-  }
-
   /** Returns whether a server has said that its member stops in good order (rule BD4). */
   public static boolean meansClosing(@Nullable Throwable failure) {
-    return failure instanceof Coded coded && coded.code().equals(Protocol.CLOSING);
+    return Failures.codeOf(failure).equals(Failures.CLOSING);
   }
 
   /** Returns whether a member that fails in this way will serve nobody. */
   public static boolean meansGone(Throwable failure) {
-    return failure instanceof RejectedException rejected
-        && (rejected.reason() == RejectionReason.STOPPED
-            || rejected.reason() == RejectionReason.REMOVED
-            || rejected.reason() == RejectionReason.WITNESS);
+    return Failures.isRejected(failure, ErrorCodes.STOPPED, ErrorCodes.REMOVED, ErrorCodes.WITNESS);
   }
 }

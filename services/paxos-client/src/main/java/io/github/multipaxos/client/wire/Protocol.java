@@ -21,9 +21,6 @@ public final class Protocol {
   public static final int MAX_PREFIX_CHARS = 1024;
   public static final long MAX_TIMEOUT_MILLIS = 60_000;
 
-  /** The code of a goodbye, or of a query's failure, from a member that stops in good order. */
-  public static final String CLOSING = "CLOSING";
-
   /** What a frame of a client may have besides its payload. */
   public static final int ENVELOPE_BYTES = 8192;
 

@@ -2,7 +2,7 @@ package io.github.multipaxos.client.logic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.session.SessionCommand.Exec;
 import io.github.multipaxos.session.SessionReply.Applied;
 import java.time.Duration;
@@ -118,7 +118,7 @@ class CommandWindowTest extends WithFakeLink {
 
     link.pending(Exec.class)
         .subList(13, 18)
-        .forEach(it -> it.fail(rejected(RejectionReason.OVERLOADED)));
+        .forEach(it -> it.fail(rejected(ErrorCodes.OVERLOADED)));
 
     assertThat(List.of(round(20), round(1), round(1))).endsWith(10, 10);
   }
@@ -149,7 +149,7 @@ class CommandWindowTest extends WithFakeLink {
       clock.advance(due.equals(later) ? 99 : 49);
       assertThat(due).noneMatch(CompletableFuture::isDone);
       clock.advance(1);
-      assertThat(due).allMatch(it -> reasonOf(it) == RejectionReason.DEADLINE);
+      assertThat(due).allMatch(it -> rejectionOf(it) == ErrorCodes.DEADLINE);
     }
     assertThat(clock.timers()).isEqualTo(timers);
   }

@@ -1,9 +1,9 @@
 package io.github.multipaxos.client.logic;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.Registration;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionReply;
@@ -89,7 +89,7 @@ final class FakeLink implements Link<String, String, String> {
   }
 
   static OutcomeUnknownException lost() {
-    return new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no reply");
+    return new OutcomeUnknownException(ErrorCodes.DEADLINE, "no reply");
   }
 
   private <T> CompletableFuture<T> within(Duration timeout) {

@@ -6,10 +6,8 @@ import static io.github.multipaxos.client.SessionStatus.OPENING;
 import static io.github.multipaxos.client.SessionStatus.SAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.Coded;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.client.ClientCodes;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.session.SessionCommand.Close;
@@ -119,7 +117,7 @@ class LiveSessionTest extends WithFakeLink {
     clock.advance(3334);
     link.only(KeepAlive.class).reply(EXPIRED);
 
-    assertThat(reasonOf(session.exec("a", MINUTE))).isEqualTo(RejectionReason.NO_SESSION);
+    assertThat(rejectionOf(session.exec("a", MINUTE))).isEqualTo(ErrorCodes.NO_SESSION);
     assertThat(client.session()).isNotEqualTo(session);
     assertThat(link.proposals).extracting(it -> it.request().key()).containsExactly(1L, 1L, 2L);
   }
@@ -138,7 +136,7 @@ class LiveSessionTest extends WithFakeLink {
     var full = client.exec("a");
     link.only(Open.class)
         .reply(new SessionReply.Rejected<>(SessionReply.RejectionCause.TOO_MANY_SESSIONS));
-    assertThat(reasonOf(full)).isEqualTo(RejectionReason.OVERLOADED);
+    assertThat(rejectionOf(full)).isEqualTo(ErrorCodes.TOO_MANY_SESSIONS);
 
     var denied = client.exec("a");
     link.only(Open.class).fail(RefusedException.denied("wrong password"));
@@ -146,12 +144,12 @@ class LiveSessionTest extends WithFakeLink {
 
     var unanswered = client.exec("a", MINUTE);
     clock.advance(45_000);
-    assertThat(reasonOf(unanswered)).isEqualTo(RejectionReason.NO_SESSION);
+    assertThat(rejectionOf(unanswered)).isEqualTo(ErrorCodes.NO_SESSION);
 
     link.hasOtherMembers = false;
     var stopped = client.exec("a");
-    link.only(Open.class).fail(rejected(RejectionReason.STOPPED));
-    assertThat(reasonOf(stopped)).isEqualTo(RejectionReason.STOPPED);
+    link.only(Open.class).fail(rejected(ErrorCodes.STOPPED));
+    assertThat(rejectionOf(stopped)).isEqualTo(ErrorCodes.STOPPED);
   }
 
   @Test
@@ -177,8 +175,9 @@ class LiveSessionTest extends WithFakeLink {
     clock.advance(60_000);
 
     assertThat(session.end().orElseThrow()).hasMessageContaining("another cluster");
-    assertThat(failureOf(result)).returns(ClientCodes.OTHER_CLUSTER, it -> ((Coded) it).code());
-    assertThat(reasonOf(result)).isEqualTo(UnknownOutcomeReason.NO_SESSION);
+    assertThat(failureOf(result))
+        .returns(ErrorCodes.OTHER_CLUSTER, it -> ((PaxosException) it).code());
+    assertThat(unknownCodeOf(result)).isEqualTo(ErrorCodes.OTHER_CLUSTER);
     assertThat(link.proposals).hasSize(2);
   }
 
@@ -195,8 +194,8 @@ class LiveSessionTest extends WithFakeLink {
     assertThat(closed).isCompleted();
     assertThat(link.closes).isEqualTo(1);
     assertThat(clock.timers()).isZero();
-    assertThat(reasonOf(client.exec("a"))).isEqualTo(RejectionReason.STOPPED);
-    assertThat(reasonOf(client.query("a"))).isEqualTo(RejectionReason.STOPPED);
+    assertThat(rejectionOf(client.exec("a"))).isEqualTo(ErrorCodes.STOPPED);
+    assertThat(rejectionOf(client.query("a"))).isEqualTo(ErrorCodes.STOPPED);
   }
 
   @Test
@@ -208,7 +207,7 @@ class LiveSessionTest extends WithFakeLink {
     clock.advance(2000);
 
     assertThat(closed).isCompleted();
-    assertThat(reasonOf(sent)).isEqualTo(UnknownOutcomeReason.STOPPED);
+    assertThat(unknownCodeOf(sent)).isEqualTo(ErrorCodes.STOPPED);
   }
 
   @Test
@@ -217,7 +216,7 @@ class LiveSessionTest extends WithFakeLink {
     assertThat(client.closeAsync()).isCompleted();
     link.only(Open.class).reply(new SessionReply.Opened<>(ID, 10_000, WINDOW));
 
-    assertThat(reasonOf(waiting)).isEqualTo(RejectionReason.STOPPED);
+    assertThat(rejectionOf(waiting)).isEqualTo(ErrorCodes.STOPPED);
     assertThat(client.session().status()).isEqualTo(ENDED);
     assertThat(clock.timers()).isZero();
   }

@@ -2,9 +2,9 @@ package io.github.multipaxos.client.logic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.timing.QueryTimer;
@@ -117,7 +117,7 @@ class PooledQueryTest implements PooledQuery.Source {
 
   @Test
   void failsAsItsRepeatedReadDoes() {
-    RejectedException stopped = new RejectedException(RejectionReason.STOPPED, "it has stopped");
+    RejectedException stopped = new RejectedException(ErrorCodes.STOPPED, "it has stopped");
     answer(0, 7);
     clock.advance(200);
 
@@ -131,7 +131,7 @@ class PooledQueryTest implements PooledQuery.Source {
   void readsAgainIfAnOverloadRejectsItsRepeatedRead() {
     answer(0, 7);
     clock.advance(200);
-    reads.get(1).work.completeExceptionally(new RejectedException(RejectionReason.OVERLOADED, ""));
+    reads.get(1).work.completeExceptionally(new RejectedException(ErrorCodes.OVERLOADED, ""));
     freeTheThread();
 
     clock.advance(200);

@@ -3,8 +3,8 @@ package io.github.multipaxos.client.logic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.session.SessionCommand.Exec;
 import io.github.multipaxos.session.SessionReply.Applied;
@@ -49,7 +49,7 @@ class ReadsTest extends WithFakeLink {
     clock.advance(5000);
 
     assertThat(link.queries).hasSizeGreaterThan(1);
-    assertThat(reasonOf(result)).isEqualTo(RejectionReason.DEADLINE);
+    assertThat(rejectionOf(result)).isEqualTo(ErrorCodes.DEADLINE);
   }
 
   @Test
@@ -59,7 +59,7 @@ class ReadsTest extends WithFakeLink {
     link.lastQuery()
         .result()
         .completeExceptionally(
-            new RejectedException(RejectionReason.NO_SESSION, "another cluster", Duration.ZERO));
+            new RejectedException(ErrorCodes.NO_SESSION, "another cluster", Duration.ZERO));
     link.onOtherCluster.run();
     clock.advance(20);
     link.lastQuery().answer(5);

@@ -3,8 +3,8 @@ package io.github.multipaxos.client.logic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.watch.Update;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ class ResumingWatchTest extends WithFakeLink {
   }
 
   private void loseMember() {
-    link.lastStream().subscriber.onError(rejected(RejectionReason.STOPPED));
+    link.lastStream().subscriber.onError(rejected(ErrorCodes.STOPPED));
   }
 
   @Test

@@ -3,14 +3,12 @@ package io.github.multipaxos.client.logic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.OwningStateMachine;
@@ -79,14 +77,14 @@ class SessionCommandsTest extends WithFakeLink {
     clock.advance(100);
     open();
 
-    assertThat(reasonOf(timedOut)).isEqualTo(RejectionReason.DEADLINE);
+    assertThat(rejectionOf(timedOut)).isEqualTo(ErrorCodes.DEADLINE);
     assertThat(link.only(Exec.class).command()).isEqualTo(new Exec<>(ID, 1, 0, "c"));
   }
 
   @Test
   void boundsTheCommandsThatWait() {
     assertThat(execMany(65_536)).noneMatch(CompletableFuture::isDone);
-    assertThat(reasonOf(client.exec("more"))).isEqualTo(RejectionReason.OVERLOADED);
+    assertThat(rejectionOf(client.exec("more"))).isEqualTo(ErrorCodes.OVERLOADED);
   }
 
   @Test
@@ -94,7 +92,7 @@ class SessionCommandsTest extends WithFakeLink {
     open();
     var unused = client.exec("a");
     link.only(Exec.class)
-        .fail(new RejectedException(RejectionReason.OVERLOADED, "busy", Duration.ofSeconds(1)));
+        .fail(new RejectedException(ErrorCodes.OVERLOADED, "busy", Duration.ofSeconds(1)));
 
     clock.advance(999);
     assertThat(link.pending(Exec.class)).isEmpty();
@@ -108,11 +106,11 @@ class SessionCommandsTest extends WithFakeLink {
     var result = repeated();
 
     for (int millis = 0; millis < 2000; millis += 20) {
-      link.pending(Exec.class).forEach(it -> it.fail(rejected(RejectionReason.OVERLOADED)));
+      link.pending(Exec.class).forEach(it -> it.fail(rejected(ErrorCodes.OVERLOADED)));
       clock.advance(20);
     }
 
-    assertThat(reasonOf(result)).isEqualTo(UnknownOutcomeReason.DEADLINE);
+    assertThat(unknownCodeOf(result)).isEqualTo(ErrorCodes.DEADLINE);
     assertThat(link.proposals.subList(1, link.proposals.size()))
         .extracting(FakeLink.Proposal::command)
         .hasSizeBetween(10, 32) // the budget; without it there would be 100
@@ -140,7 +138,7 @@ class SessionCommandsTest extends WithFakeLink {
     var unused = client.closeAsync();
     clock.advance(5000);
 
-    assertThat(reasonOf(result)).isEqualTo(UnknownOutcomeReason.STOPPED);
+    assertThat(unknownCodeOf(result)).isEqualTo(ErrorCodes.STOPPED);
   }
 
   @Test
@@ -177,8 +175,8 @@ class SessionCommandsTest extends WithFakeLink {
   void saysNotAppliedIfNoAttemptCanHaveBeen() {
     open();
     var large = client.exec("a");
-    link.only(Exec.class).fail(rejected(RejectionReason.TOO_LARGE));
-    assertThat(reasonOf(large)).isEqualTo(RejectionReason.TOO_LARGE);
+    link.only(Exec.class).fail(rejected(ErrorCodes.TOO_LARGE));
+    assertThat(rejectionOf(large)).isEqualTo(ErrorCodes.TOO_LARGE);
 
     var invalid = client.exec("b");
     link.only(Exec.class).fail(RefusedException.invalid("no such seat"));
@@ -186,7 +184,7 @@ class SessionCommandsTest extends WithFakeLink {
 
     var expired = client.exec("c");
     link.only(Exec.class).reply(EXPIRED);
-    assertThat(reasonOf(expired)).isEqualTo(RejectionReason.NO_SESSION);
+    assertThat(rejectionOf(expired)).isEqualTo(ErrorCodes.NO_SESSION);
   }
 
   @Test
@@ -194,10 +192,10 @@ class SessionCommandsTest extends WithFakeLink {
     open();
     var timedOut = repeated();
     clock.advance(1980);
-    assertThat(reasonOf(timedOut)).isEqualTo(UnknownOutcomeReason.DEADLINE);
+    assertThat(unknownCodeOf(timedOut)).isEqualTo(ErrorCodes.DEADLINE);
 
     var large = repeated();
-    link.only(Exec.class).fail(rejected(RejectionReason.TOO_LARGE));
+    link.only(Exec.class).fail(rejected(ErrorCodes.TOO_LARGE));
     assertThat(failureOf(large)).isInstanceOf(OutcomeUnknownException.class);
 
     var denied = repeated();
@@ -206,51 +204,49 @@ class SessionCommandsTest extends WithFakeLink {
 
     var dropped = repeated();
     link.only(Exec.class).reply(new SessionReply.ResultDropped<>());
-    assertThat(reasonOf(dropped)).isEqualTo(UnknownOutcomeReason.RESULT_LOST);
+    assertThat(unknownCodeOf(dropped)).isEqualTo(ErrorCodes.RESULT_LOST);
 
     var expired = repeated();
     link.only(Exec.class).reply(EXPIRED);
-    assertThat(reasonOf(expired)).isEqualTo(UnknownOutcomeReason.NO_SESSION);
+    assertThat(unknownCodeOf(expired)).isEqualTo(ErrorCodes.NO_SESSION);
   }
 
   @Test
   void keepsTheCodeOfTheLastAttempt() {
     open();
     var rejected = repeated();
-    link.only(Exec.class).fail(rejected(RejectionReason.MEMBERS_UNCHANGED).withCode("OWN"));
+    link.only(Exec.class).fail(rejected(ErrorCodes.MEMBERS_UNCHANGED).withCode("OWN"));
     var refused = repeated();
     link.only(Exec.class).fail(RefusedException.denied("wrong password"));
 
     assertThat(failureOf(rejected))
-        .returns("OWN", it -> ((Coded) it).code())
-        .hasFieldOrPropertyWithValue("reason", UnknownOutcomeReason.DEADLINE);
-    assertThat(failureOf(refused)).returns(ClientCodes.DENIED, it -> ((Coded) it).code());
+        .returns(ErrorCodes.STATE_FULL, it -> ((PaxosException) it).code());
+    assertThat(failureOf(refused)).returns(ErrorCodes.DENIED, it -> ((PaxosException) it).code());
   }
 
   @Test
   void saysAppliedOnlyIfTheSessionHasSaidSo() {
     open();
-    var lost = new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, "lost");
     var unreadable = client.exec("a");
-    link.only(Exec.class).fail(lost.withCode(ClientCodes.UNREADABLE_REPLY));
-    assertThat(reasonOf(unreadable)).isEqualTo(UnknownOutcomeReason.RESULT_LOST);
+    link.only(Exec.class).fail(new OutcomeUnknownException(ErrorCodes.UNREADABLE_REPLY, "lost"));
+    assertThat(unknownCodeOf(unreadable)).isEqualTo(ErrorCodes.UNREADABLE_REPLY);
 
     var skipped = client.exec("b");
-    link.only(Exec.class).fail(lost);
+    link.only(Exec.class).fail(new OutcomeUnknownException(ErrorCodes.RESULT_LOST, "lost"));
     clock.advance(60_000);
-    assertThat(reasonOf(skipped)).isNotEqualTo(UnknownOutcomeReason.RESULT_LOST);
+    assertThat(unknownCodeOf(skipped)).isNotEqualTo(ErrorCodes.RESULT_LOST);
   }
 
   @Test
   void survivesAStoppedMemberOnlyIfThereAreOthers() {
     open();
     var result = client.exec("a");
-    link.only(Exec.class).fail(rejected(RejectionReason.STOPPED));
+    link.only(Exec.class).fail(rejected(ErrorCodes.STOPPED));
     clock.advance(20);
     link.hasOtherMembers = false;
-    link.only(Exec.class).fail(rejected(RejectionReason.STOPPED));
+    link.only(Exec.class).fail(rejected(ErrorCodes.STOPPED));
 
-    assertThat(reasonOf(result)).isEqualTo(RejectionReason.STOPPED);
+    assertThat(rejectionOf(result)).isEqualTo(ErrorCodes.STOPPED);
   }
 
   private record Echo(List<String> applied) implements OwningStateMachine<String, String> {
@@ -287,7 +283,7 @@ class SessionCommandsTest extends WithFakeLink {
       if (!link.proposals.isEmpty() && step % 500 > 80) {
         var proposal = link.proposals.remove(random.nextInt(link.proposals.size()));
         switch (random.nextInt(8)) {
-          case 0 -> proposal.fail(rejected(RejectionReason.OVERLOADED));
+          case 0 -> proposal.fail(rejected(ErrorCodes.OVERLOADED));
           case 1 -> proposal.fail(FakeLink.lost());
           case 2 -> cluster.apply(proposal.request(), new Moment(++slot, millis));
           default ->
@@ -306,7 +302,7 @@ class SessionCommandsTest extends WithFakeLink {
     for (int i = 0; i < results.size(); i++) {
       if (!results.get(i).isCompletedExceptionally()) {
         assertThat(results.get(i)).isCompletedWithValue("c" + i);
-      } else if (reasonOf(results.get(i)) instanceof RejectionReason) {
+      } else if (failureOf(results.get(i)) instanceof RejectedException) {
         assertThat(applied).doesNotContain("c" + i);
       }
     }

@@ -3,7 +3,7 @@ package io.github.multipaxos.client.logic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
-import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.tracing.PaxosTracing;
 import io.github.multipaxos.client.tracing.Recorder;
@@ -70,7 +70,7 @@ class TracedCallTest extends WithFakeLink {
   void isOneSpanOverAllAttemptsOfAQuery() {
     var result = client.query("q");
 
-    link.lastQuery().result().completeExceptionally(rejected(RejectionReason.DEADLINE));
+    link.lastQuery().result().completeExceptionally(rejected(ErrorCodes.DEADLINE));
     clock.advance(1000);
     link.lastQuery().answer(1);
 
@@ -163,7 +163,7 @@ class TracedCallTest extends WithFakeLink {
       failQuery(RefusedException.invalid("no").withCode("C" + code));
     }
     failQuery(RefusedException.invalid("no").withCode("C1"));
-    failQuery(rejected(RejectionReason.TOO_LARGE));
+    failQuery(rejected(ErrorCodes.TOO_LARGE));
 
     assertThat(recorder.stopped.subList(99, 104))
         .extracting(it -> it.getLowCardinalityKeyValue("code").getValue())
@@ -172,7 +172,7 @@ class TracedCallTest extends WithFakeLink {
 
   @Test
   void tellsARejectionFromAnUnknownOutcome() {
-    failQuery(rejected(RejectionReason.TOO_LARGE));
+    failQuery(rejected(ErrorCodes.TOO_LARGE));
     var unused = client.exec("c");
     link.only(Exec.class).reply(new SessionReply.ResultDropped<>());
 

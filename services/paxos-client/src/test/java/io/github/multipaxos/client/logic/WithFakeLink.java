@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
@@ -39,7 +38,7 @@ abstract class WithFakeLink {
     return session;
   }
 
-  static RejectedException rejected(RejectionReason reason) {
+  static RejectedException rejected(String reason) {
     return new RejectedException(reason, "the member says " + reason);
   }
 
@@ -49,11 +48,11 @@ abstract class WithFakeLink {
     return future.handle((value, failure) -> failure).join();
   }
 
-  /** Returns a {@code RejectionReason} or an {@code UnknownOutcomeReason}. */
-  static Object reasonOf(CompletableFuture<?> future) {
-    Throwable failure = failureOf(future);
-    return failure instanceof RejectedException rejected
-        ? rejected.reason()
-        : ((OutcomeUnknownException) failure).reason();
+  static String rejectionOf(CompletableFuture<?> future) {
+    return ((RejectedException) failureOf(future)).code();
+  }
+
+  static String unknownCodeOf(CompletableFuture<?> future) {
+    return ((OutcomeUnknownException) failureOf(future)).code();
   }
 }

@@ -5,9 +5,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
@@ -106,7 +106,7 @@ class ClientOverloadTest {
                 if (failure == null) {
                   done++;
                 } else if (failure instanceof RejectedException it
-                    && it.reason() == RejectionReason.OVERLOADED) {
+                    && it.code().equals(ErrorCodes.OVERLOADED)) {
                   shed++;
                   rejected.set(number);
                 } else {

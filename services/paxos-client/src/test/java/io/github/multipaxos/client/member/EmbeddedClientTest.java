@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientOptions;
@@ -230,8 +230,7 @@ class EmbeddedClientTest {
       assertThatThrownBy(result::join)
           .cause()
           .isInstanceOfSatisfying(
-              RejectedException.class,
-              it -> assertThat(it.reason()).isEqualTo(RejectionReason.STOPPED));
+              RejectedException.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.STOPPED));
     }
   }
 }

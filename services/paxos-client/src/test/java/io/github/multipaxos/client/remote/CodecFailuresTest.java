@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.ErrorCodes;
-import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
@@ -137,7 +135,7 @@ class CodecFailuresTest {
                   .isInstanceOfSatisfying(
                       OutcomeUnknownException.class,
                       it -> {
-                        assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.RESULT_LOST);
+                        assertThat(it.code()).isEqualTo(ErrorCodes.CODEC_FAILED);
                         assertThat(it.code()).isEqualTo(ErrorCodes.CODEC_FAILED);
                       }));
     }
@@ -173,7 +171,7 @@ class CodecFailuresTest {
       CAUSES.forEach(
           (command, cause) ->
               assertThat(failure(client.exec(command)))
-                  .isInstanceOf(InvalidCommandException.class)
+                  .isInstanceOf(RefusedException.class)
                   .hasMessageContaining(cause));
       for (int i = 0; i < 40; i++) { // more than a session may have in flight
         assertThat(failure(client.exec("!error"))).hasMessage("the codec fails");
@@ -182,7 +180,7 @@ class CodecFailuresTest {
       assertThat(get(client.exec("afine"))).isEqualTo("fine");
     }
 
-    assertThat(failure(remote.query("!throws"))).isInstanceOf(InvalidCommandException.class);
+    assertThat(failure(remote.query("!throws"))).isInstanceOf(RefusedException.class);
     assertThat(get(remote.query("count")).value()).isEqualTo("2");
   }
 }

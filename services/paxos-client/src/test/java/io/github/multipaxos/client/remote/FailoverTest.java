@@ -7,13 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.SessionStatus;
@@ -357,8 +355,7 @@ class FailoverTest {
     until(() -> session.status() == SessionStatus.ENDED);
     assertThat(session.end().orElseThrow())
         .hasMessageContaining("another cluster")
-        .returns(ClientCodes.OTHER_CLUSTER, it -> ((Coded) it).code())
-        .hasFieldOrPropertyWithValue("reason", RejectionReason.NO_SESSION);
+        .returns(ErrorCodes.OTHER_CLUSTER, it -> ((PaxosException) it).code());
     assertThat(get(client.query("get")).value()).isEqualTo("0");
     assertThat(get(client.exec("add"))).isEqualTo("1");
   }

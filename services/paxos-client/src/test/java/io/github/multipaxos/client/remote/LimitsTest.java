@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.text.Secret;
@@ -62,8 +62,7 @@ class LimitsTest {
     assertThat(known.next().getGoodbye().getMessage()).contains("limit of 8292");
     assertThat(failure(site.client(server).exec("c".repeat(20_000))))
         .isInstanceOfSatisfying(
-            RejectedException.class,
-            it -> assertThat(it.reason()).isEqualTo(RejectionReason.TOO_LARGE));
+            RejectedException.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.TOO_LARGE));
   }
 
   @Test
@@ -207,7 +206,7 @@ class LimitsTest {
 
     assertThat(failure(Watcher.of(first, "", 1).end))
         .hasMessageContaining("connection has its limit of 2 watches")
-        .returns("TOO_MANY_WATCHES", it -> ((Coded) it).code());
+        .returns("TOO_MANY_WATCHES", it -> ((PaxosException) it).code());
     assertThat(failure(Watcher.of(second, "p".repeat(2_000_000), 1).end))
         .hasMessageContaining("use at most 1024");
     Watcher.of(second, "", 1);

@@ -4,7 +4,7 @@ import static io.github.multipaxos.client.remote.Site.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.github.multipaxos.client.ClientCodes;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
@@ -150,7 +150,7 @@ class ScriptedServerTest {
 
     assertThat(Site.failure(answer))
         .hasMessageContaining("release without groups, so it has no group 'orders'")
-        .hasFieldOrPropertyWithValue("code", ClientCodes.NO_GROUP);
+        .hasFieldOrPropertyWithValue("code", ErrorCodes.NO_GROUP);
     assertThat(server.socket.getInputStream().readAllBytes()).isEmpty();
   }
 

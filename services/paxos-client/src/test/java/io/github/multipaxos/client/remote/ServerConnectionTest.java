@@ -3,8 +3,8 @@ package io.github.multipaxos.client.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.session.SessionCommand;
@@ -150,7 +150,7 @@ class ServerConnectionTest {
 
   private static String codeOf(Call<?> call) {
     assertThat(call.result).isCompletedExceptionally();
-    return ((Coded) Site.failure(call.result)).code();
+    return ((PaxosException) Site.failure(call.result)).code();
   }
 
   @Test

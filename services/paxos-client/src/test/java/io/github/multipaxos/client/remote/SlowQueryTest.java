@@ -4,8 +4,8 @@ import static io.github.multipaxos.client.remote.Site.get;
 import static io.github.multipaxos.client.remote.Site.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.Coded;
-import io.github.multipaxos.client.ClientCodes;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.proto.Wire;
@@ -123,7 +123,7 @@ class SlowQueryTest {
       assertThat(get(fatal).value()).isEqualTo("5");
     } else {
       assertThat(Site.failure(fatal))
-          .matches(it -> ((Coded) it).code().equals(ClientCodes.QUERY_NOT_REPEATED))
+          .matches(it -> ((PaxosException) it).code().equals(ErrorCodes.QUERY_NOT_REPEATED))
           .hasMessageContaining("client.repeat-queries");
       assertThat(get(client.exec("add"))).isEqualTo("1");
       assertThat(runs).containsExactly("fatal");

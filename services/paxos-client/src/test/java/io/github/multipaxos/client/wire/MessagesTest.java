@@ -2,14 +2,13 @@ package io.github.multipaxos.client.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.stream.Stream;
@@ -20,16 +19,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MessagesTest {
 
   private static RejectedException late() {
-    return new RejectedException(RejectionReason.DEADLINE, "m", Duration.ofMillis(7));
+    return new RejectedException(ErrorCodes.DEADLINE, "m", Duration.ofMillis(7));
   }
 
   static Stream<RuntimeException> failures() {
-    var unknown = new OutcomeUnknownException(UnknownOutcomeReason.STOPPED, "m");
+    var unknown = new OutcomeUnknownException(ErrorCodes.STOPPED, "m");
     return Stream.of(
         late(),
         late().withCode("OWN"),
         unknown,
-        unknown.withCode("OWN"),
+        new OutcomeUnknownException("OWN", "m"),
         RefusedException.denied("m"),
         RefusedException.invalid("m"),
         RefusedException.causedBy(RefusedException.invalid("m").withCode("OWN")));
@@ -50,7 +49,11 @@ class MessagesTest {
     String plain = "08011208444541444c494e451a016d2007";
 
     assertThat(hex(late())).isEqualTo(plain);
-    assertThat(hex(late().withCode("OWN"))).isEqualTo(plain + "2a034f574e");
+    assertThat(hex(late().withCode(ErrorCodes.QUERY_NOT_REPEATED)))
+        .isEqualTo(
+            plain
+                + "2a12"
+                + HexFormat.of().formatHex("QUERY_NOT_REPEATED".getBytes(StandardCharsets.UTF_8)));
     assertThat(codeOf(Wire.Failure.parseFrom(HexFormat.of().parseHex(plain)).toBuilder()))
         .isEqualTo("DEADLINE");
   }
@@ -67,7 +70,7 @@ class MessagesTest {
   }
 
   private static String codeOf(Wire.Failure.Builder failure) {
-    return ((Coded) Messages.exception(failure.build())).code();
+    return ((PaxosException) Messages.exception(failure.build())).code();
   }
 
   /** Released servers without codes send these words, so they must not change here. */
@@ -79,8 +82,9 @@ class MessagesTest {
             .setMessage(
                 "cancel some, watch a shorter prefix in place of many, or raise maxWatches");
 
-    assertThat(((Coded) Messages.exception(old.build())).code())
-        .isEqualTo(ClientCodes.TOO_MANY_WATCHES);
-    assertThat(((Coded) Messages.exception(old.setCode("OWN").build())).code()).isEqualTo("OWN");
+    assertThat(((PaxosException) Messages.exception(old.build())).code())
+        .isEqualTo(ErrorCodes.TOO_MANY_WATCHES);
+    assertThat(((PaxosException) Messages.exception(old.setCode("OWN").build())).code())
+        .isEqualTo("OWN");
   }
 }

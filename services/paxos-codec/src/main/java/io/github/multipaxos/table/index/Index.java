@@ -1,6 +1,6 @@
 package io.github.multipaxos.table.index;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.failure.Codes;
 import io.github.multipaxos.table.format.IndexRule;
 import java.util.Objects;
 import java.util.function.Function;
@@ -68,7 +68,7 @@ public final class Index<V, I> {
     Objects.requireNonNull(name, "an index needs a name, which is null");
     Objects.requireNonNull(type, "an index needs a type, which is null");
     Objects.requireNonNull(function, "an index needs a function, which is null");
-    if (!Coded.FORM.matcher(name).matches()) {
+    if (!Codes.FORM.matcher(name).matches()) {
       throw new IllegalArgumentException(
           "'"
               + name

@@ -1,10 +1,10 @@
 package io.github.multipaxos.commit.participant;
 
-import io.github.multipaxos.InvalidCommandException;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.retry.Failures;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -62,10 +62,7 @@ final class Exchange<C> {
         } catch (TimeoutException | RuntimeException e) {
           cause = e;
         }
-        hasLostReply |=
-            !(cause instanceof RejectedException
-                || cause instanceof RefusedException
-                || cause instanceof InvalidCommandException);
+        hasLostReply |= !(cause instanceof PaxosException known) || known.mayBeApplied();
         long pause = pauseNanos(cause);
         if (!mayPass(cause) || deadline - System.nanoTime() <= pause) {
           throw failure(
@@ -92,9 +89,9 @@ final class Exchange<C> {
   private static boolean mayPass(Throwable failure) {
     if (failure instanceof RejectedException rejected) {
       return rejected.retryAfter().isPresent()
-          || rejected.reason() == RejectionReason.OVERLOADED
-          || rejected.reason() == RejectionReason.DEADLINE
-          || rejected.reason() == RejectionReason.NO_SESSION;
+          || Failures.groupOf(rejected).equals(ErrorCodes.OVERLOADED)
+          || Failures.groupOf(rejected).equals(ErrorCodes.DEADLINE)
+          || Failures.groupOf(rejected).equals(ErrorCodes.NO_SESSION);
     }
     return failure instanceof OutcomeUnknownException;
   }

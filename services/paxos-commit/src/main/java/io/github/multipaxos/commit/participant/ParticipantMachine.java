@@ -1,12 +1,12 @@
 package io.github.multipaxos.commit.participant;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.commit.participant.ParticipantCommand.Kind;
+import io.github.multipaxos.failure.NotSkippable;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionId;
@@ -91,16 +91,11 @@ public final class ParticipantMachine<C, R>
    * Keeps the node from offering to skip a decision: the branch would stay prepared, and a resolver
    * would send the decision again.
    */
-  private static final class DecisionFailure extends IllegalStateException implements Coded {
+  private static final class DecisionFailure extends IllegalStateException implements NotSkippable {
     private static final long serialVersionUID = 1L;
 
     DecisionFailure(String message, Throwable cause) {
       super(message, cause);
-    }
-
-    @Override
-    public String code() {
-      return "NOT_SKIPPABLE";
     }
   }
 

@@ -4,10 +4,9 @@ import static io.github.multipaxos.commit.participant.Bank.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.commit.AtomicCommit;
@@ -244,7 +243,7 @@ class ClusterTransferTest {
           return random.nextInt(8) > 0
               ? reply
               : CompletableFuture.failedFuture(
-                  new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "lost"));
+                  new OutcomeUnknownException(ErrorCodes.DEADLINE, "lost"));
         };
     AtomicInteger begun = new AtomicInteger();
     Map<String, Long> told = new ConcurrentHashMap<>();
@@ -295,7 +294,7 @@ class ClusterTransferTest {
         told.put(account, 1L);
       } catch (RejectedException e) {
         told.put(account, 0L);
-        if (e.reason() == RejectionReason.STOPPED) {
+        if (e.code().equals(ErrorCodes.STOPPED)) {
           return; // or a slow close would leave thousands of accounts to check
         }
       } catch (OutcomeUnknownException e) {

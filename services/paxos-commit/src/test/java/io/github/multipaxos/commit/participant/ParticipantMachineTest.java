@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.commit.participant.ParticipantCommand.Kind;
+import io.github.multipaxos.failure.NotSkippable;
 import io.github.multipaxos.model.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -81,7 +80,7 @@ class ParticipantMachineTest {
         () -> {
           apply(last());
           meanwhile.run();
-          return new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "lost");
+          return new OutcomeUnknownException(ErrorCodes.DEADLINE, "lost");
         });
   }
 
@@ -140,8 +139,7 @@ class ParticipantMachineTest {
 
       assertThatThrownBy(() -> apply(ParticipantCommand.end(kind, branch)))
           .hasMessageContaining("overflow")
-          .isInstanceOfSatisfying(
-              Coded.class, it -> assertThat(it.code()).isEqualTo("NOT_SKIPPABLE"));
+          .isInstanceOf(NotSkippable.class);
     }
   }
 
@@ -274,12 +272,12 @@ class ParticipantMachineTest {
 
   @Test
   void aRejectedPrepareIsARollbackOnlyIfNoReplyWasLost() {
-    faults.add(() -> new RejectedException(RejectionReason.TOO_LARGE, "too large"));
+    faults.add(() -> new RejectedException(ErrorCodes.TOO_LARGE, "too large"));
     assertFails(XAException.XA_RBOTHER, () -> resource.prepare(open(DEBIT)))
         .hasMessageContaining("too large");
 
     loseNextReply(() -> {});
-    faults.add(() -> new RejectedException(RejectionReason.STOPPED, "closed"));
+    faults.add(() -> new RejectedException(ErrorCodes.STOPPED, "closed"));
     assertFails(XAException.XAER_RMFAIL, () -> resource.prepare(open(DEBIT)));
   }
 

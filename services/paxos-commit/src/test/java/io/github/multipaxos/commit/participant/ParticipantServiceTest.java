@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
@@ -147,7 +147,7 @@ class ParticipantServiceTest {
       BranchId branch = open(resource, "credit", new Change(null, 5));
 
       assertThatThrownBy(() -> resource.commit(branch, true))
-          .hasCauseInstanceOf(InvalidCommandException.class)
+          .hasCauseInstanceOf(RejectedException.class)
           .isInstanceOfSatisfying(
               XAException.class, it -> assertThat(it.errorCode).isEqualTo(XAException.XA_RBOTHER));
     }

@@ -8,8 +8,6 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.host.group.Replicas;
 import io.github.multipaxos.host.options.HostOptions;
@@ -18,6 +16,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Development;
+import io.github.multipaxos.retry.Failures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -110,7 +109,7 @@ public final class MemberChange {
       throw refusal;
     }
     unstarted.forEach(
-        group -> failures.put(group, new RejectedException(RejectionReason.STOPPED, NOT_STARTED)));
+        group -> failures.put(group, new RejectedException(ErrorCodes.STOPPED, NOT_STARTED)));
     if (!waiting.isEmpty()) {
       waiting.addLast(waiting.removeFirst());
     }
@@ -122,14 +121,13 @@ public final class MemberChange {
       if (status.failure().isPresent()) {
         failures.put(
             step.group(),
-            new RejectedException(
-                RejectionReason.STOPPED, "it has stopped: " + status.failure().get()));
+            new RejectedException(ErrorCodes.STOPPED, "it has stopped: " + status.failure().get()));
       } else if (HostedGroup.isWaiting(status)) {
         leftOut.put(step.group(), step.node());
       } else if (startsOverAfter(step, status)) {
         return;
       } else if (isRemoved(status)) {
-        failures.put(step.group(), new RejectedException(RejectionReason.REMOVED, REMOVED));
+        failures.put(step.group(), new RejectedException(ErrorCodes.REMOVED, REMOVED));
       } else if (!hasResult(status, status.members(), step.edit())) {
         add(step, status);
       } else if (status.members().membership().settings(status.identity().node()).isWitness()) {
@@ -306,9 +304,7 @@ public final class MemberChange {
 
   /** Ignores the groups that this host has left already. */
   private boolean isAnyLeftBehind() {
-    return !failures.values().stream()
-        .allMatch(
-            it -> it instanceof RejectedException why && why.reason() == RejectionReason.REMOVED);
+    return !failures.values().stream().allMatch(it -> Failures.isRejected(it, ErrorCodes.REMOVED));
   }
 
   private static boolean staysVoter(Step step) {
@@ -319,7 +315,7 @@ public final class MemberChange {
   }
 
   private static RejectedException unchanged(String why) {
-    return new RejectedException(RejectionReason.MEMBERS_UNCHANGED, why);
+    return new RejectedException(ErrorCodes.MEMBERS_UNCHANGED, why);
   }
 
   private void onEnd(Step step, @Nullable Throwable failure, Executor thread) {
@@ -346,12 +342,12 @@ public final class MemberChange {
     Throwable first = failures.get(failures.firstKey());
     result.completeExceptionally(
         hasChanged
-            ? new OutcomeUnknownException(UnknownOutcomeReason.MEMBERS_CHANGED, describeFailures())
+            ? new OutcomeUnknownException(ErrorCodes.MEMBERS_CHANGED, describeFailures())
                 .withCause(first)
             : new RejectedException(
                     first instanceof RejectedException it
-                        ? it.reason()
-                        : RejectionReason.MEMBERS_UNCHANGED,
+                        ? it.code()
+                        : ErrorCodes.MEMBERS_UNCHANGED,
                     describeFailures())
                 .withCause(first));
   }
@@ -373,7 +369,7 @@ public final class MemberChange {
   }
 
   /** Begins no further group. */
-  public void abandon(UnknownOutcomeReason reason, String why) {
+  public void abandon(String reason, String why) {
     result.completeExceptionally(
         new OutcomeUnknownException(
             reason,

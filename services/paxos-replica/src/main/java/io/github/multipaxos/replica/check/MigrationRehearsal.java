@@ -1,6 +1,5 @@
 package io.github.multipaxos.replica.check;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.replica.Replica;
@@ -9,6 +8,7 @@ import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.types.ReplicaAccess;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -86,7 +86,7 @@ public final class MigrationRehearsal {
     try {
       var unused = ((Replica<?, Object, ?>) replica).propose(step).join();
     } catch (CompletionException e) {
-      if (!(e.getCause() instanceof Coded coded && coded.code().equals(ErrorCodes.APPLY_FAILED))) {
+      if (!(Failures.codeOf(e.getCause()).equals(ErrorCodes.APPLY_FAILED))) {
         throw e;
       }
     }

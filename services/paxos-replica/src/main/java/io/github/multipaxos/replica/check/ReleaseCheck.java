@@ -439,7 +439,7 @@ final class ReleaseCheck<S, C, R> {
         .log()
         .givenUp()
         .or(replayed.log()::givenUp)
-        .or(() -> names.givenUpIn(failure.summary() + " " + failure.getCause()))
+        .or(() -> names.givenUpIn(failure))
         .map(it -> Objection.givenUp(it, failure.getCause()));
   }
 

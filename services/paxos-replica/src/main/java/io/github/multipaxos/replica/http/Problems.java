@@ -1,14 +1,11 @@
 package io.github.multipaxos.replica.http;
 
 import io.github.multipaxos.ErrorCodes;
-import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.port.Problem;
+import io.github.multipaxos.retry.Failures;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,11 +34,11 @@ public final class Problems {
 
   /** Returns the problem of a failure; empty if it is a bug, or not one of the library. */
   public Optional<Problem> of(@Nullable Throwable failure) {
-    InvalidCommandException invalid = invalidCommandOf(failure);
+    Throwable invalid = unencodableIn(failure);
     if (invalid != null) {
       return Optional.of(refused(RefusedException.causedBy(invalid)));
     } else if (failure instanceof RejectedException rejected
-        && rejected.reason() != RejectionReason.INSIDE_STATE_MACHINE) {
+        && !Failures.groupOf(rejected).equals(ErrorCodes.INSIDE_STATE_MACHINE)) {
       return Optional.of(rejected(rejected));
     } else if (failure instanceof OutcomeUnknownException unknown) {
       return Optional.of(unknown(unknown));
@@ -51,15 +48,13 @@ public final class Problems {
     return Optional.empty();
   }
 
-  /** Looks into a rejection too, because a transaction with such a command is voted against. */
-  private static @Nullable InvalidCommandException invalidCommandOf(@Nullable Throwable failure) {
-    Throwable cause = failure;
-    while (cause != null
-        && failure instanceof RejectedException
-        && !(cause instanceof InvalidCommandException)) {
+  /** Finds a command that cannot be encoded, also in a transaction that it has voted against. */
+  private static @Nullable Throwable unencodableIn(@Nullable Throwable failure) {
+    Throwable cause = failure instanceof RejectedException ? failure : null;
+    while (cause != null && !Failures.codeOf(cause).equals(ErrorCodes.INVALID)) {
       cause = cause.getCause();
     }
-    return cause instanceof InvalidCommandException invalid ? invalid : null;
+    return cause == null || cause.equals(failure) || cause.getCause() != null ? cause : null;
   }
 
   private static Problem unknown(OutcomeUnknownException unknown) {
@@ -68,13 +63,13 @@ public final class Problems {
       String detail =
           "The application has failed on a command of the request. Do not repeat it unchanged.";
       return Problem.unknown(500, code, detail);
-    } else if (code.equals(ClientCodes.KEY_USED)) {
+    } else if (code.equals(ErrorCodes.KEY_USED)) {
       String detail =
           "A command of the request has changed nothing, because an earlier one with its idempotency key has run. That may have been the same operation, so check what it did. Do not repeat the request.";
       return Problem.unknown(409, code, detail);
     }
     String detail =
-        unknown.reason() == UnknownOutcomeReason.RESULT_LOST
+        code.equals(ErrorCodes.RESULT_LOST) || code.equals(ErrorCodes.CODEC_FAILED)
             ? "A command of the request was applied, now or at an earlier attempt, but its result is lost, and may have been a refusal. Do not repeat it unchecked."
             : "The request may have taken effect, or may still do so. Repeat it only if it is idempotent.";
     return Problem.unknown(504, code, detail);
@@ -84,6 +79,8 @@ public final class Problems {
     String code = refused.code();
     if (code.equals(ErrorCodes.CODEC_FAILED)) {
       return Problem.refused(500, code, "The answer cannot be encoded.");
+    } else if (code.equals(ErrorCodes.NOT_HELD)) {
+      return Problem.refused(409, code, "A lock that the request needs is not held.");
     }
     return refused.isDenied()
         ? Problem.refused(403, code, "The cluster does not allow this request.")
@@ -109,16 +106,17 @@ public final class Problems {
     } else if (code.equals(ErrorCodes.STATE_DISPUTED)) {
       return later("The service is unavailable until an operator has repaired it.", rejected);
     }
-    return switch (rejected.reason()) {
-      case TOO_LARGE ->
+    return switch (Failures.groupOf(rejected)) {
+      case ErrorCodes.TOO_LARGE ->
           Problem.refused(
               413,
               code,
               "The answer exceeds 2 MiB, or the request exceeds its limit, which is 1 MiB by default. Ask for less, or in pages, or send less at once.");
-      case MEMBERS_UNCHANGED ->
+      case ErrorCodes.MEMBERS_UNCHANGED ->
           Problem.refused(409, code, "The request was refused, and has changed nothing.");
-      case REMOVED, WITNESS, NOT_LEADING -> Problem.refused(503, code, ELSEWHERE);
-      case STOPPED, STORAGE -> later(ELSEWHERE, rejected);
+      case ErrorCodes.REMOVED, ErrorCodes.WITNESS, ErrorCodes.NOT_LEADING ->
+          Problem.refused(503, code, ELSEWHERE);
+      case ErrorCodes.STOPPED, ErrorCodes.STORAGE -> later(ELSEWHERE, rejected);
       default -> later("The cluster has rejected the request. Retry.", rejected);
     };
   }

@@ -5,9 +5,6 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.Futures;
@@ -34,7 +31,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -131,7 +127,7 @@ public final class ReplicaCalls extends CallSource {
     try {
       return client.get().on(Serial.DIRECT);
     } catch (IllegalStateException e) {
-      throw new RejectedException(RejectionReason.STOPPED, "the replica is closed").withCause(e);
+      throw new RejectedException(ErrorCodes.STOPPED, "the replica is closed").withCause(e);
     }
   }
 
@@ -183,24 +179,10 @@ public final class ReplicaCalls extends CallSource {
                 .whenComplete(
                     (value, failure) -> reserve.accept(failure == null ? sizeOf(value) : 0));
         return (isCommand ? kept.whenCompleteAsync((value, failure) -> {}, threads) : kept)
-            .thenApply(value -> writing(() -> json.apply(result.toLazyPlain(value))))
-            .exceptionallyCompose(e -> CompletableFuture.failedFuture(certain(e, plain, read)));
+            .thenApply(value -> writing(() -> json.apply(result.toLazyPlain(value))));
       } catch (RuntimeException e) {
         return CompletableFuture.failedFuture(e);
       }
-    }
-
-    /**
-     * Withdraws a {@code KEY_REUSED} if the same JSON gives another command each time, as with a
-     * constructor that draws an id. The first use of the key may then have been this very call.
-     */
-    private Throwable certain(Throwable failure, @Nullable Object plain, Object sent) {
-      if (Futures.unwrapped(failure) instanceof RefusedException refusal
-          && refusal.code().equals(ClientCodes.KEY_REUSED)
-          && !Objects.equals(request.toPlain(sent), request.toPlain(read(plain)))) {
-        return lost("the key of " + name + " is used").withCode(ClientCodes.KEY_USED);
-      }
-      return failure;
     }
 
     private Object read(@Nullable Object plain) {
@@ -237,7 +219,7 @@ public final class ReplicaCalls extends CallSource {
         return bytes.length;
       }
       String message = "the result of " + name + " is too large";
-      throw isCommand ? lost(message) : new RejectedException(RejectionReason.TOO_LARGE, message);
+      throw isCommand ? lost(message) : new RejectedException(ErrorCodes.TOO_LARGE, message);
     }
 
     private <T extends @Nullable Object> T writing(Supplier<T> step) {
@@ -247,13 +229,13 @@ public final class ReplicaCalls extends CallSource {
         // The message may quote the result, so nobody learns it.
         String message = "the result of " + name + " cannot be written";
         throw isCommand
-            ? lost(message).withCode(ErrorCodes.CODEC_FAILED)
+            ? new OutcomeUnknownException(ErrorCodes.CODEC_FAILED, message)
             : RefusedException.invalid(message).withCode(ErrorCodes.CODEC_FAILED);
       }
     }
 
     private static OutcomeUnknownException lost(String message) {
-      return new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, message);
+      return new OutcomeUnknownException(ErrorCodes.RESULT_LOST, message);
     }
   }
 }

@@ -4,10 +4,9 @@ import io.github.multipaxos.table.format.RowHash;
 import java.nio.ByteBuffer;
 
 /**
- * Tells another command from another encoding of the same one (rule SV6). A release can add or drop
- * a component, and widen a float, but it keeps the stored name of a command and the bytes of its
- * other values. The <em>form</em> of an encoded command is what a release can change: the names of
- * the components that it has, and its floating-point numbers. These hashes are stored.
+ * Hashes the <em>form</em> of an encoded command: the names of its components, and its
+ * floating-point numbers. The row of a key has this hash, which members of 6a99f207 read (rule
+ * SV6).
  */
 public final class CommandForm {
 
@@ -42,11 +41,6 @@ public final class CommandForm {
       form.add(/* isName= */ false);
     }
     return name << FORM_BITS | (int) (form.hash >>> (Long.SIZE - FORM_BITS));
-  }
-
-  /** Returns whether two commands with different bytes cannot be encodings of the same one. */
-  static boolean provesOther(int one, int other) {
-    return one == other || one >>> FORM_BITS != other >>> FORM_BITS;
   }
 
   private int nextType() {

@@ -2,7 +2,6 @@ package io.github.multipaxos.replica.keys;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.ApplyFailure;
@@ -101,13 +100,7 @@ public final class IdempotencyKeys {
     boolean hasForm = first.command().length == KeyRows.COMMAND_BYTES;
     int length = hasForm ? SHA_BYTES : found.command.length;
     if (!Arrays.equals(first.command(), 0, length, found.command, 0, length)) {
-      // Releases may choose differently here, but they hash all failures alike.
-      // A key from below level 13 has no form, so any other bytes count as another command.
-      boolean isOther =
-          !hasForm
-              || CommandForm.provesOther(
-                  ByteBuffer.wrap(first.command()).getInt(SHA_BYTES), formOf(found));
-      return new ApplyFailure(isOther ? reused() : ApplyFailure.ofOtherForm(first.code()));
+      return new ApplyFailure(ApplyFailure.ofUsedKey(first.code()));
     }
     StoredResults.current().setRepeated(true);
     byte[] bytes = first.reply();
@@ -123,12 +116,6 @@ public final class IdempotencyKeys {
       // Another release has stored the result, so it is lost.
     }
     return ApplyFailure.withOnly(first.code().isEmpty() ? ApplyFailure.LOST : first.code());
-  }
-
-  private static RefusedException reused() {
-    return new RefusedException(
-            "this idempotency key was first used with another command, which has run; repeat exactly that command to get its outcome, and give each further operation its own key")
-        .withCode(ClientCodes.KEY_REUSED);
   }
 
   /**

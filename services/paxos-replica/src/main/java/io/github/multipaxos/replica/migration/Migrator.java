@@ -1,11 +1,11 @@
 package io.github.multipaxos.replica.migration;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -158,7 +158,7 @@ public final class Migrator implements SteppedTask {
     try {
       outcome.join();
     } catch (CompletionException e) {
-      String code = e.getCause() instanceof Coded coded ? coded.code() : "";
+      String code = e.getCause() instanceof PaxosException coded ? coded.code() : "";
       if (code.equals(ErrorCodes.STATE_FULL)) {
         size = new StepSize(); // The next row alone may not make the tables grow.
         obstacle = FULL;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.client.ClientCodes;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.wrapper.BoundedCodec;
@@ -72,7 +72,7 @@ public final class ReplyCodec implements BoundedCodec<Object> {
     int space = text.indexOf(' ');
     String code = text.substring(0, space);
     String message = text.substring(space + 1);
-    return code.equals(ClientCodes.DENIED)
+    return code.equals(ErrorCodes.DENIED)
         ? RefusedException.denied(message)
         : new RefusedException(message).withCode(code);
   }

@@ -2,7 +2,6 @@ package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.UnknownOutcomeReason;
 
 /**
  * Takes the place of a result that cannot be copied. It is no record, so that the hash of the
@@ -23,10 +22,9 @@ public final class UncopiedResult {
   /** Returns what the caller gets, as a client does if a result cannot be encoded. */
   public OutcomeUnknownException failure() {
     return new OutcomeUnknownException(
-            UnknownOutcomeReason.RESULT_LOST,
-            "the command was applied, but its result cannot be copied; correct the result ("
-                + cause
-                + ")")
-        .withCode(ErrorCodes.CODEC_FAILED);
+        ErrorCodes.CODEC_FAILED,
+        "the command was applied, but its result cannot be copied; correct the result ("
+            + cause
+            + ")");
   }
 }

@@ -1,8 +1,8 @@
 package io.github.multipaxos.replica.simulation;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.envelope.Keyed;
@@ -200,7 +200,8 @@ final class Answers {
     if (cause == null) {
       return result;
     }
-    return new Model.Failure(cause instanceof Coded coded ? coded.code() : cause.toString());
+    return new Model.Failure(
+        cause instanceof PaxosException coded ? coded.code() : cause.toString());
   }
 
   static Throwable causeOf(Throwable failure) {
@@ -236,8 +237,7 @@ final class Answers {
     }
     boolean isLost = outcome.equals(new Model.Failure("RESULT_LOST"));
     String what = sent.order + " got " + outcome + ", and the model has " + possible;
-    boolean isUsed = outcome.equals(new Model.Failure("KEY_USED"));
-    if (possible.contains(isUsed ? Model.OTHER_COMMAND : outcome)) {
+    if (possible.contains(outcome)) {
       return;
     }
     boolean hasRun = possible.stream().anyMatch(it -> !it.equals(Model.OTHER_COMMAND));

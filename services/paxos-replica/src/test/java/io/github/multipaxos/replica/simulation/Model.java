@@ -33,7 +33,7 @@ final class Model {
   record Failure(String code) {}
 
   /** The outcome of a command whose key belongs to another. */
-  static final Failure OTHER_COMMAND = new Failure("KEY_REUSED");
+  static final Failure OTHER_COMMAND = new Failure("KEY_USED");
 
   private static final Statement NOBODY = new Statement(0, "", "", "", List.of(0, 0), 0);
 

@@ -72,7 +72,6 @@ class ServiceSimulationTest {
           "APPLY_FAILED",
           "DEADLINE",
           "DUPLICATE",
-          "KEY_REUSED",
           "KEY_USED",
           "OVERLOADED",
           "RESULT_LOST",

@@ -37,6 +37,8 @@ final class Waits {
   /** The best progress of each process of a joiner, and when that process was first seen. */
   private final Map<NodeProcess, Mark> ofProcesses = new HashMap<>();
 
+  private final Map<NodeProcess, Long> firstLed = new HashMap<>();
+
   Waits(Cluster cluster) {
     this.cluster = cluster;
   }
@@ -60,7 +62,13 @@ final class Waits {
                     cluster.leads(it)
                         && it.isHealthySince(now)
                         && !it.isHealthySince(now - PATIENCE));
-    Consumer<String> blameLeader = hasJustCaughtUp ? it -> {} : violate;
+    // Nobody else can count the minute for a sole voter that restarts.
+    boolean isSoleAndNew =
+        leader.status().members().membership().voters().size() == 1
+            && cluster.replicas().stream()
+                .filter(cluster::leads)
+                .anyMatch(it -> now - firstLed.computeIfAbsent(it.process, any -> now) < PATIENCE);
+    Consumer<String> blameLeader = hasJustCaughtUp || isSoleAndNew ? it -> {} : violate;
     if (cluster.receiver.awaitsRows()) {
       watch(
           "the outbox",

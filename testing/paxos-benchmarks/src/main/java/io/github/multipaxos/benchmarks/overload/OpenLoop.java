@@ -1,7 +1,7 @@
 package io.github.multipaxos.benchmarks.overload;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.benchmarks.overload.Timeline.Count;
 import java.time.Duration;
 import java.util.Comparator;
@@ -100,7 +100,7 @@ final class OpenLoop {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     Duration pause = RETRY_PAUSE;
     if (cause instanceof RejectedException rejected) {
-      boolean isShed = rejected.reason() == RejectionReason.OVERLOADED;
+      boolean isShed = rejected.code().equals(ErrorCodes.OVERLOADED);
       timeline.add(isShed ? Count.SHED : Count.REFUSED, beganNanos, 1);
       pause = rejected.retryAfter().orElse(RETRY_PAUSE);
     }

@@ -1,9 +1,9 @@
 package io.github.multipaxos.benchmarks.flood;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -59,7 +59,7 @@ final class Flood {
       acknowledged.set(number);
     } else if (failure instanceof RejectedException rejection) {
       rejected.set(number);
-      overloaded += rejection.reason() == RejectionReason.OVERLOADED ? 1 : 0;
+      overloaded += rejection.code().equals(ErrorCodes.OVERLOADED) ? 1 : 0;
     } else if (failure instanceof OutcomeUnknownException) {
       unknown++;
     } else {

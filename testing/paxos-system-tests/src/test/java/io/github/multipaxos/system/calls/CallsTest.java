@@ -119,8 +119,8 @@ class CallsTest {
     }
     assertThat(caller.call("TopUp", TOP_UP, "idempotency-key: Å").result()).isEqualTo("5.00");
     assertThat(replica.client().call("Å", DAY, topUp).join()).isEqualTo("5.00");
-    caller.call("TopUp", "{'tenant':'b','credit':1}", KEY + "Å").problem(400, "KEY_REUSED", false);
-    caller.call("Clear", "", KEY + "Å").problem(400, "KEY_REUSED", false);
+    caller.call("TopUp", "{'tenant':'b','credit':1}", KEY + "Å").problem(409, "KEY_USED", true);
+    caller.call("Clear", "", KEY + "Å").problem(409, "KEY_USED", true);
     assertThat(balances()).isEqualTo("{'acme':5.00}");
   }
 

@@ -4,12 +4,12 @@ import static io.github.multipaxos.testkit.process.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Snapshot;
@@ -205,7 +205,8 @@ class BadCommandIT {
             .containsPattern("The command: sequence .*, Long \\(\\d+ bytes\\)\\. ");
         assertThat(bad.handle((it, e) -> e).join())
             .isInstanceOfSatisfying(
-                Coded.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.COMMAND_SKIPPED))
+                PaxosException.class,
+                it -> assertThat(it.code()).isEqualTo(ErrorCodes.COMMAND_SKIPPED))
             .isInstanceOf(RejectedException.class);
         long before = acknowledged.get();
         await().watching(acknowledged::get).until(() -> acknowledged.get() > before + 200);

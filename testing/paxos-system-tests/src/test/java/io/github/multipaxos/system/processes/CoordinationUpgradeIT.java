@@ -3,7 +3,7 @@ package io.github.multipaxos.system.processes;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.Coded;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.system.compatibility.EarlierRelease;
 import io.github.multipaxos.system.compatibility.FrozenPrograms;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -83,7 +83,7 @@ class CoordinationUpgradeIT {
   @Test
   void aNewClientUnderstandsTheResultsAndFailuresOfAnOldServer() throws Exception {
     assertThat(failures(newPrograms, oldPrograms))
-        .extracting(failure -> ((Coded) failure).code())
+        .extracting(failure -> ((PaxosException) failure).code())
         .containsExactly("INVALID", "DENIED", "TOO_LARGE", "RESULT_LOST");
   }
 

@@ -4,11 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeWarning;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.client.ClientCodes;
-import io.github.multipaxos.commit.CommitCodes;
-import io.github.multipaxos.coordination.CoordinationCodes;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -51,30 +46,14 @@ class CodesReferenceTest {
                 handle a failure.
                 """);
 
-    page.add("## Rejected operations")
-        .add(
-            "These are the reasons of a `RejectedException`. The command was not applied, and never will be.");
-    addCodes(page, textsOf("paxos-core", RejectionReason.class));
-
-    page.add("## Unknown outcomes")
+    page.add("## Codes")
         .add(
             """
-            These are the reasons of an `OutcomeUnknownException`. The command may have been applied, so send it again only
-            if [that is safe](../use/errors.md#retry-safely).
+            After a `RejectedException` or a `RefusedException`, the request has had no effect. After an
+            `OutcomeUnknownException`, the command may have been applied, so send it again only if
+            [that is safe](../use/errors.md#retry-safely).
             """);
-    addCodes(page, textsOf("paxos-core", UnknownOutcomeReason.class));
-
-    page.add("## Further codes")
-        .add(
-            """
-            These codes are more exact than the `reason()` of their exception, so follow the advice for the code. A request
-            that is *refused* fails with a `RefusedException`, which has no reason.
-            """);
-    SortedMap<String, String> further = textsOf("paxos-core", ErrorCodes.class);
-    further.putAll(textsOf("services/paxos-client", ClientCodes.class));
-    further.putAll(textsOf("services/paxos-coordination", CoordinationCodes.class));
-    further.putAll(textsOf("services/paxos-commit", CommitCodes.class));
-    addCodes(page, further);
+    addCodes(page, textsOf(ErrorCodes.class));
 
     page.add("## Warnings")
         .add(
@@ -84,7 +63,7 @@ class CodesReferenceTest {
             """)
         .table("code", "meaning", "alert");
     String rules = Files.readString(ALERTS);
-    textsOf("paxos-core", NodeWarning.class)
+    textsOf(NodeWarning.class)
         .forEach((code, text) -> page.row(Page.code(code), text, linksTo(alertsOf(code, rules))));
 
     page.check();
@@ -106,9 +85,8 @@ class CodesReferenceTest {
     texts.forEach((code, text) -> page.row(Page.code(code), text));
   }
 
-  private static SortedMap<String, String> textsOf(String module, Class<?> type)
-      throws IOException {
-    String file = "%s/src/main/java/%s.java".formatted(module, type.getName().replace('.', '/'));
+  private static SortedMap<String, String> textsOf(Class<?> type) throws IOException {
+    String file = "paxos-core/src/main/java/%s.java".formatted(type.getName().replace('.', '/'));
     SortedMap<String, String> texts = new TreeMap<>();
     CONSTANT
         .matcher(Files.readString(Page.ROOT.resolve(file)))

@@ -1,7 +1,7 @@
 package io.github.multipaxos.system.tables;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -171,7 +171,7 @@ final class Depot extends TableMachine<Depot.State, Depot.Request, Depot.Result>
       request.join();
       return "OK";
     } catch (CompletionException e) {
-      return ((Coded) e.getCause()).code() + " " + e.getCause();
+      return ((PaxosException) e.getCause()).code() + " " + e.getCause();
     }
   }
 }

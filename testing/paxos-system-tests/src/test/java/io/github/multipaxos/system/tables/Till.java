@@ -1,7 +1,7 @@
 package io.github.multipaxos.system.tables;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -83,7 +83,8 @@ final class Till extends TableMachine<Till.State, Till.Request, Object> {
         } while (receipts < paid);
         expect(paid, receipts);
         Throwable failure = client.call(new Fail()).handle((result, e) -> e).join();
-        System.out.println(failure.getClass().getSimpleName() + " " + ((Coded) failure).code());
+        System.out.println(
+            failure.getClass().getSimpleName() + " " + ((PaxosException) failure).code());
       }
     }
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.replay;
 
+import io.github.multipaxos.failure.UnknownNameException;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.state.Checkpoint;
@@ -15,6 +16,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -110,13 +112,17 @@ public final class SavedNames {
   }
 
   /** Returns the saved type or constant that a failure names, if its removal is declared. */
-  public Optional<String> givenUpIn(String failure) {
+  public Optional<String> givenUpIn(Throwable failure) {
+    Set<String> unknown =
+        Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+            .flatMap(it -> it instanceof UnknownNameException e ? Stream.of(e.name()) : Stream.of())
+            .collect(Collectors.toSet());
     ReleaseNames own = running.names();
     List<TypeGaps.Gap> gaps = new ArrayList<>(StateNames.gaps(release.state(), own.state()));
     gaps.addAll(TypeGaps.between(new TypeGraph(release.commands()), new TypeGraph(own.commands())));
     return gaps.stream()
         .filter(it -> it.kind() == TypeGaps.Kind.GIVEN_UP)
-        .filter(it -> failure.contains(it.use().substring(it.use().lastIndexOf('.') + 1)))
+        .filter(it -> unknown.contains(it.use().substring(it.use().lastIndexOf('.') + 1)))
         .map(TypeGaps.Gap::what)
         .findFirst();
   }

@@ -234,11 +234,11 @@ final class Clients<C, R> {
               if (error == null) {
                 onAnswer.accept(answer);
               } else if (error instanceof RejectedException rejected) {
-                world.coverage().mark("rejected " + rejected.reason());
+                world.coverage().mark("rejected " + rejected.code());
                 world.operations().onRejected(operation);
                 world.observer().onRejected(operation.number(), nanos());
               } else if (error instanceof OutcomeUnknownException unknown) {
-                world.coverage().mark("unknown " + unknown.reason());
+                world.coverage().mark("unknown " + unknown.code());
                 world.operations().onUnknown(operation);
                 world.observer().onUnknown(operation.number(), nanos());
               } else if (error instanceof SimulationFailure found) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.ErrorCodes;
@@ -12,11 +11,11 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.CommandName;
@@ -316,7 +315,7 @@ class SkippedCommandsTest {
   }
 
   private static @Nullable String codeOf(CompletableFuture<?> future) {
-    return future.handle((it, e) -> e instanceof Coded coded ? coded.code() : null).join();
+    return future.handle((it, e) -> e instanceof PaxosException coded ? coded.code() : null).join();
   }
 
   @ParameterizedTest
@@ -829,7 +828,7 @@ class SkippedCommandsTest {
 
     assertThat(codeOf(cluster.done(result)))
         .isEqualTo(ErrorCodes.COMMAND_SKIPPED)
-        .isNotEqualTo(UnknownOutcomeReason.RESULT_LOST.name());
+        .isNotEqualTo(ErrorCodes.RESULT_LOST);
   }
 
   @Test

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
@@ -93,7 +93,7 @@ class AdmissionTest {
                   done++;
                   slowestNanos = Math.max(slowestNanos, cluster.driver().nanos() - began);
                 } else if (failure instanceof RejectedException it
-                    && it.reason() == RejectionReason.OVERLOADED) {
+                    && it.code().equals(ErrorCodes.OVERLOADED)) {
                   shed++;
                 } else {
                   other++;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Backup;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class BackupTest implements Form.Repeated {
     }
 
     assertThat(OperationResult.of(node.backup(file())))
-        .isEqualTo(new OperationResult.Rejected(RejectionReason.STOPPED));
+        .isEqualTo(new OperationResult.Rejected(ErrorCodes.STOPPED));
     assertThat(file()).doesNotExist();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.Moment;
@@ -14,7 +15,6 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Role;
@@ -179,8 +179,7 @@ class FoundingTest {
           .cause()
           .hasMessageContaining("the cluster is being founded")
           .isInstanceOfSatisfying(
-              RejectedException.class,
-              it -> assertThat(it.reason()).isEqualTo(RejectionReason.DEADLINE));
+              RejectedException.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.DEADLINE));
     }
 
     driver.advance(config.electionTimeout().multipliedBy(3));

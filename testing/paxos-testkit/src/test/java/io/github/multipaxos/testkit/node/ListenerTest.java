@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeEvent.LeaderChanged;
 import io.github.multipaxos.NodeEvent.MemberConnected;
@@ -14,7 +15,6 @@ import io.github.multipaxos.NodeEvent.MembersChanged;
 import io.github.multipaxos.NodeEvent.RoleChanged;
 import io.github.multipaxos.NodeEvent.Stopped;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
@@ -222,7 +222,6 @@ class ListenerTest implements Form.Repeated {
     assertThatThrownBy(operation::join)
         .cause()
         .isInstanceOfSatisfying(
-            RejectedException.class,
-            it -> assertThat(it.reason()).isEqualTo(RejectionReason.REMOVED));
+            RejectedException.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.REMOVED));
   }
 }

@@ -12,7 +12,6 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
@@ -216,8 +215,7 @@ class NameAgreementTest {
 
     assertThat(failureOf(result))
         .isInstanceOfSatisfying(
-            RejectedException.class,
-            it -> assertThat(it.reason()).isEqualTo(RejectionReason.DEADLINE));
+            RejectedException.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.DEADLINE));
   }
 
   @Test

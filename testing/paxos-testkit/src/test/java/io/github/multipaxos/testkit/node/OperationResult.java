@@ -1,9 +1,8 @@
 package io.github.multipaxos.testkit.node;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.UnknownOutcomeReason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +21,7 @@ sealed interface OperationResult {
   }
 
   /** It certainly did not happen. */
-  record Rejected(RejectionReason reason) implements OperationResult {
+  record Rejected(String reason) implements OperationResult {
     @Override
     public boolean isDone() {
       return false;
@@ -30,7 +29,7 @@ sealed interface OperationResult {
   }
 
   /** It may have happened. */
-  record Unknown(UnknownOutcomeReason reason) implements OperationResult {
+  record Unknown(String reason) implements OperationResult {
     @Override
     public boolean isDone() {
       return false;
@@ -45,14 +44,14 @@ sealed interface OperationResult {
     }
   }
 
-  OperationResult STOPPED = new Rejected(RejectionReason.STOPPED);
-  OperationResult OVERLOADED = new Rejected(RejectionReason.OVERLOADED);
-  OperationResult TOO_LARGE = new Rejected(RejectionReason.TOO_LARGE);
-  OperationResult NOT_LEADING = new Rejected(RejectionReason.NOT_LEADING);
-  OperationResult NO_LEADER_IN_TIME = new Rejected(RejectionReason.DEADLINE);
-  OperationResult UNKNOWN_AT_DEADLINE = new Unknown(UnknownOutcomeReason.DEADLINE);
-  OperationResult UNKNOWN_AT_STOP = new Unknown(UnknownOutcomeReason.STOPPED);
-  OperationResult UNKNOWN_LEADER_CHANGED = new Unknown(UnknownOutcomeReason.LEADER_CHANGED);
+  OperationResult STOPPED = new Rejected(ErrorCodes.STOPPED);
+  OperationResult OVERLOADED = new Rejected(ErrorCodes.OVERLOADED);
+  OperationResult TOO_LARGE = new Rejected(ErrorCodes.TOO_LARGE);
+  OperationResult NOT_LEADING = new Rejected(ErrorCodes.NOT_LEADING);
+  OperationResult NO_LEADER_IN_TIME = new Rejected(ErrorCodes.DEADLINE);
+  OperationResult UNKNOWN_AT_DEADLINE = new Unknown(ErrorCodes.DEADLINE);
+  OperationResult UNKNOWN_AT_STOP = new Unknown(ErrorCodes.STOPPED);
+  OperationResult UNKNOWN_LEADER_CHANGED = new Unknown(ErrorCodes.LEADER_CHANGED);
 
   /** Waits for the answer. That there is none, ever, is the one thing that must not happen. */
   static OperationResult of(CompletableFuture<?> future) {
@@ -69,9 +68,9 @@ sealed interface OperationResult {
 
   static OperationResult ofFailure(Throwable failure) {
     if (failure instanceof RejectedException rejected) {
-      return new Rejected(rejected.reason());
+      return new Rejected(rejected.code());
     } else if (failure instanceof OutcomeUnknownException unknown) {
-      return new Unknown(unknown.reason());
+      return new Unknown(unknown.code());
     }
     return new Thrown(failure);
   }

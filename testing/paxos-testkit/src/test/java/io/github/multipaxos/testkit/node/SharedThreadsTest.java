@@ -4,10 +4,10 @@ import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.VoterDirectories;
@@ -268,7 +268,7 @@ class SharedThreadsTest {
     assertThat(OperationResult.of(group.propose("x")).isDone()).isTrue();
 
     assertThat(results.all())
-        .contains(new OperationResult.Rejected(RejectionReason.INSIDE_STATE_MACHINE));
+        .contains(new OperationResult.Rejected(ErrorCodes.INSIDE_STATE_MACHINE));
   }
 
   @ParameterizedTest

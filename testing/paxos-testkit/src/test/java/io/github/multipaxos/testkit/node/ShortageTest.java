@@ -3,15 +3,14 @@ package io.github.multipaxos.testkit.node;
 import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeWarning;
-import io.github.multipaxos.RejectionReason;
 import org.junit.jupiter.api.Test;
 
 /** A node accepts commands again as soon as a resource shortage of its log ends. */
 class ShortageTest {
 
-  private static final OperationResult STORAGE =
-      new OperationResult.Rejected(RejectionReason.STORAGE);
+  private static final OperationResult STORAGE = new OperationResult.Rejected(ErrorCodes.STORAGE);
   private static final String REASON = "cannot prepare the next segment: Too many open files";
 
   @Test

@@ -5,8 +5,8 @@ import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeWarning;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A node continues without a snapshot, but stops if one was only partly restored. */
 class SnapshotFailureTest {
 
-  private static final OperationResult STORAGE =
-      new OperationResult.Rejected(RejectionReason.STORAGE);
+  private static final OperationResult STORAGE = new OperationResult.Rejected(ErrorCodes.STORAGE);
 
   static Stream<Named<Runnable>> failures() {
     return Stream.of(

@@ -3,9 +3,9 @@ package io.github.multipaxos.testkit.node;
 import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.SnapshotTransfer;
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.NodeId;
@@ -20,7 +20,7 @@ class SnapshotTransferTest {
 
   private static final NodeId AWAY = NodeId.of(3);
   private static final OperationResult RESULT_LOST =
-      new OperationResult.Unknown(UnknownOutcomeReason.RESULT_LOST);
+      new OperationResult.Unknown(ErrorCodes.RESULT_LOST);
 
   private static void write(TestMember<Journal> testMember, int count) {
     for (int i = 0; i < count; i++) {

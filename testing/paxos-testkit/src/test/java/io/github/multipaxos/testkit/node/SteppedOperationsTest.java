@@ -3,9 +3,9 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Backup;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
@@ -46,11 +46,11 @@ class SteppedOperationsTest {
     return cluster.node(leader).transferLeadership(NodeId.of(follower));
   }
 
-  private static RejectionReason rejectionOf(CompletableFuture<?> future) {
+  private static String rejectionOf(CompletableFuture<?> future) {
     assertThat(future).isCompletedExceptionally();
     Throwable failure = future.handle((result, e) -> e).join();
     return ((RejectedException) (failure instanceof CompletionException e ? e.getCause() : failure))
-        .reason();
+        .code();
   }
 
   @Test
@@ -70,7 +70,7 @@ class SteppedOperationsTest {
 
     assertThat(transfer).isCompleted();
     assertThat(cluster.leader()).isEqualTo(follower);
-    assertThat(rejectionOf(transfer())).isEqualTo(RejectionReason.NOT_LEADING);
+    assertThat(rejectionOf(transfer())).isEqualTo(ErrorCodes.NOT_LEADING);
   }
 
   @Test
@@ -82,7 +82,7 @@ class SteppedOperationsTest {
     assertThat(transfer).isNotDone();
     cluster.advance(Duration.ofMillis(50));
 
-    assertThat(rejectionOf(transfer)).isEqualTo(RejectionReason.DEADLINE);
+    assertThat(rejectionOf(transfer)).isEqualTo(ErrorCodes.DEADLINE);
     assertThat(transfer.handle((nothing, e) -> e).join()).isInstanceOf(CompletionException.class);
   }
 
@@ -94,7 +94,7 @@ class SteppedOperationsTest {
     cluster.advance(SECOND);
     cluster.process(leader).stepped().failOverdue();
 
-    assertThat(rejectionOf(transfer)).isEqualTo(RejectionReason.DEADLINE);
+    assertThat(rejectionOf(transfer)).isEqualTo(ErrorCodes.DEADLINE);
   }
 
   @Test
@@ -105,9 +105,9 @@ class SteppedOperationsTest {
 
     cluster.kill(leader);
 
-    assertThat(rejectionOf(transfer)).isEqualTo(RejectionReason.STOPPED);
-    assertThat(rejectionOf(snapshot)).isEqualTo(RejectionReason.STOPPED);
-    assertThat(rejectionOf(backup)).isEqualTo(RejectionReason.STOPPED);
+    assertThat(rejectionOf(transfer)).isEqualTo(ErrorCodes.STOPPED);
+    assertThat(rejectionOf(snapshot)).isEqualTo(ErrorCodes.STOPPED);
+    assertThat(rejectionOf(backup)).isEqualTo(ErrorCodes.STOPPED);
   }
 
   @Test

@@ -4,9 +4,9 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
@@ -146,7 +146,7 @@ class UnfitLeaderTest {
     assertThat(transfer.handle((done, thrown) -> thrown.getCause()).getNow(null))
         .isInstanceOfSatisfying(
             RejectedException.class,
-            it -> assertThat(it.reason()).isEqualTo(RejectionReason.TARGET_BEHIND))
+            it -> assertThat(it.code()).isEqualTo(ErrorCodes.TARGET_BEHIND))
         .hasMessageContaining("node 2 has not applied its log");
     assertThat(load.finish().longestGap()).isLessThan(ofMillis(300));
 

@@ -3,10 +3,10 @@ package io.github.multipaxos.testkit.node;
 import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.testkit.Stateless;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UserCodeTest implements Form.Repeated {
 
   private static final OperationResult INSIDE =
-      new OperationResult.Rejected(RejectionReason.INSIDE_STATE_MACHINE);
+      new OperationResult.Rejected(ErrorCodes.INSIDE_STATE_MACHINE);
 
   /** Runs an action of the test's for each command. */
   private static final class Calling implements Stateless<String, String> {

@@ -37,7 +37,7 @@ public final class Tally {
     if (thrown instanceof CompletionException && thrown.getCause() != null) {
       onFailure(thrown.getCause());
     } else if (thrown instanceof RejectedException rejected) {
-      failures.merge(rejected.reason().name(), 1, Integer::sum);
+      failures.merge(rejected.code(), 1, Integer::sum);
     } else {
       boolean isUnknown = thrown instanceof OutcomeUnknownException;
       failures.merge(isUnknown ? "UNKNOWN" : thrown.getClass().getSimpleName(), 1, Integer::sum);
