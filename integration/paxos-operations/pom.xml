@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
-      <artifactId>paxos-core</artifactId>
+      <artifactId>paxos-client</artifactId>
     </dependency>
     <!-- Name only artifacts that Netty 4.1 has too. Its BOM would leave any other at 4.2. -->
     <dependency>

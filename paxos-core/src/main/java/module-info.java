@@ -49,9 +49,15 @@ module io.github.multipaxos.core {
       io.github.multipaxos.replica,
       io.github.multipaxos.spring,
       io.github.multipaxos.testkit;
-  exports io.github.multipaxos.node.host to
+  exports io.github.multipaxos.node.handle to
+      io.github.multipaxos.client,
       io.github.multipaxos.host,
       io.github.multipaxos.operations,
+      io.github.multipaxos.replica,
+      io.github.multipaxos.spring,
+      io.github.multipaxos.testkit;
+  exports io.github.multipaxos.node.host to
+      io.github.multipaxos.host,
       io.github.multipaxos.spring,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.identity to
@@ -75,11 +81,6 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.state.skip to
       io.github.multipaxos.testkit;
-  exports io.github.multipaxos.port to
-      io.github.multipaxos.client,
-      io.github.multipaxos.operations,
-      io.github.multipaxos.replica,
-      io.github.multipaxos.spring;
   exports io.github.multipaxos.protocol to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.protocol.epoch to
@@ -100,7 +101,6 @@ module io.github.multipaxos.core {
       io.github.multipaxos.replica,
       io.github.multipaxos.spring;
   exports io.github.multipaxos.session;
-  exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;
   exports io.github.multipaxos.task to
       io.github.multipaxos.client,
@@ -113,21 +113,29 @@ module io.github.multipaxos.core {
       io.github.multipaxos.operations,
       io.github.multipaxos.replica,
       io.github.multipaxos.spring;
+  exports io.github.multipaxos.text.parse to
+      io.github.multipaxos.cli,
+      io.github.multipaxos.client,
+      io.github.multipaxos.host,
+      io.github.multipaxos.log,
+      io.github.multipaxos.operations,
+      io.github.multipaxos.spring,
+      io.github.multipaxos.testkit,
+      io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.text.unused to
       io.github.multipaxos.client,
       io.github.multipaxos.host,
       io.github.multipaxos.operations,
       io.github.multipaxos.replica,
       io.github.multipaxos.spring;
-  exports io.github.multipaxos.timing to
-      io.github.multipaxos.client,
-      io.github.multipaxos.operations,
-      io.github.multipaxos.replica;
   exports io.github.multipaxos.watch;
   exports io.github.multipaxos.wrapper to
       io.github.multipaxos.client,
       io.github.multipaxos.codec,
       io.github.multipaxos.commit,
+      io.github.multipaxos.host,
       io.github.multipaxos.replica,
       io.github.multipaxos.testkit;
+
+  uses io.github.multipaxos.node.handle.StatusPort.Provider;
 }

@@ -14,6 +14,10 @@ module io.github.multipaxos.transport.netty {
   requires static org.jspecify;
 
   exports io.github.multipaxos.transport.netty;
+  exports io.github.multipaxos.transport.netty.credentials to
+      io.github.multipaxos.cli,
+      io.github.multipaxos.client,
+      io.github.multipaxos.operations;
   exports io.github.multipaxos.transport.netty.handshake to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.transport.netty.loop to

@@ -4,6 +4,7 @@
 module io.github.multipaxos.operations {
   requires transitive io.github.multipaxos.core;
   requires com.fasterxml.jackson.core;
+  requires io.github.multipaxos.client;
   requires io.netty.buffer;
   requires io.netty.codec;
   requires io.netty.codec.http;
@@ -15,7 +16,6 @@ module io.github.multipaxos.operations {
   requires static io.github.multipaxos.commit;
   requires static io.github.multipaxos.coordination;
   requires static io.github.multipaxos.host;
-  requires static io.github.multipaxos.transport.netty;
   requires static io.prometheus.metrics.model; // in the constructor of the Prometheus registry
   requires static transitive micrometer.core;
   requires static micrometer.registry.prometheus;
@@ -28,4 +28,7 @@ module io.github.multipaxos.operations {
       io.github.multipaxos.cli;
   exports io.github.multipaxos.operations.text to
       io.github.multipaxos.cli;
+
+  provides io.github.multipaxos.node.handle.StatusPort.Provider with
+      io.github.multipaxos.operations.setup.StatusPorts;
 }

@@ -18,7 +18,14 @@ module io.github.multipaxos.client {
       io.github.multipaxos.coordination,
       io.github.multipaxos.replica;
   exports io.github.multipaxos.client.member;
+  exports io.github.multipaxos.client.port to
+      io.github.multipaxos.operations,
+      io.github.multipaxos.replica,
+      io.github.multipaxos.spring;
   exports io.github.multipaxos.client.remote;
+  exports io.github.multipaxos.client.timing to
+      io.github.multipaxos.operations,
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.client.tracing;
   exports io.github.multipaxos.request;
 }

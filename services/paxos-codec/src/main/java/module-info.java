@@ -6,11 +6,12 @@ module io.github.multipaxos.codec {
   requires static org.jspecify;
 
   exports io.github.multipaxos.codec;
+  exports io.github.multipaxos.codec.cbor to
+      io.github.multipaxos.cli,
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.table;
   exports io.github.multipaxos.table.format to
       io.github.multipaxos.replica,
       io.github.multipaxos.tables.rocksdb;
   exports io.github.multipaxos.table.index;
-  exports io.github.multipaxos.table.schema to
-      io.github.multipaxos.replica;
 }

@@ -7,8 +7,11 @@ module io.github.multipaxos.host {
   requires static org.jspecify;
 
   exports io.github.multipaxos.host;
-  exports io.github.multipaxos.host.warning to
+  exports io.github.multipaxos.host.run to
       io.github.multipaxos.operations,
       io.github.multipaxos.replica,
+      io.github.multipaxos.spring;
+  exports io.github.multipaxos.host.warning to
+      io.github.multipaxos.operations,
       io.github.multipaxos.spring;
 }

@@ -17,6 +17,9 @@ module io.github.multipaxos.replica {
   exports io.github.multipaxos.table.tree to
       io.github.multipaxos.tables.rocksdb;
 
+  provides io.github.multipaxos.wrapper.MachineAdapter with
+      io.github.multipaxos.replica.run.SimulatedTables;
+
   uses io.github.multipaxos.table.tree.TreeStore.Factory;
 
   // The codec reads the records of the hidden tables and of Rehearsal.

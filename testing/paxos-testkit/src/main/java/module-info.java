@@ -25,4 +25,6 @@ module io.github.multipaxos.testkit {
   exports io.github.multipaxos.testkit.replay to
       io.github.multipaxos.replica;
   exports io.github.multipaxos.testkit.simulation;
+
+  uses io.github.multipaxos.wrapper.MachineAdapter;
 }

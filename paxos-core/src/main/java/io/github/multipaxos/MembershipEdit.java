@@ -113,7 +113,7 @@ public final class MembershipEdit {
   }
 
   /** Applies a caller's edits to the current members, and returns the target membership. */
-  static WantedMembers wanted(ClusterConfiguration now, Consumer<MembershipEdit> change) {
+  public static WantedMembers wanted(ClusterConfiguration now, Consumer<MembershipEdit> change) {
     MembershipEdit edit = new MembershipEdit(now);
     change.accept(edit);
     if (edit.isUpgrade && !now.members().keySet().containsAll(edit.members.keySet())) {

@@ -1,7 +1,7 @@
 package io.github.multipaxos;
 
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -1,62 +1,26 @@
 package io.github.multipaxos;
 
-import static io.github.multipaxos.node.base.NodeSettings.required;
-
 import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.model.ClusterId;
-import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.base.Attachments;
-import io.github.multipaxos.node.base.CallName;
-import io.github.multipaxos.node.base.CommandName;
-import io.github.multipaxos.node.base.Development;
-import io.github.multipaxos.node.base.Levels;
-import io.github.multipaxos.node.base.NoStateMachine;
-import io.github.multipaxos.node.base.NodeSettings;
-import io.github.multipaxos.node.base.StartProgress;
-import io.github.multipaxos.node.base.TableLimits;
-import io.github.multipaxos.node.base.TimeSource;
-import io.github.multipaxos.node.base.TimerPolls;
-import io.github.multipaxos.node.host.BuilderAccess;
-import io.github.multipaxos.node.host.NoPeers;
-import io.github.multipaxos.node.host.NodeSlot;
-import io.github.multipaxos.node.host.RunningNode;
-import io.github.multipaxos.node.host.Tenancy;
-import io.github.multipaxos.node.host.ThreadedNode;
-import io.github.multipaxos.node.observe.EventLogger;
-import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.session.OwningStateMachine;
-import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
-import io.github.multipaxos.text.development.DevelopmentSettings;
-import io.github.multipaxos.text.unused.StatusPort;
-import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.watch.Feed;
-import io.github.multipaxos.wrapper.QueryPool;
-import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One member of a cluster that replicates a state machine. Thread-safe.
@@ -102,29 +66,7 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the command type
  * @param <R> the result type
  */
-public final class PaxosNode<C, R> implements AutoCloseable {
-
-  private final NodeSlot<C, R> node;
-  private final Duration timeout;
-  private final List<String> startWarnings;
-  private final Supplier<List<NodeWarning>> ownWarnings;
-  private final AtomicReference<Runnable> closeStatus;
-  private final boolean isUrgent;
-
-  private PaxosNode(
-      NodeSlot<C, R> node,
-      Duration timeout,
-      List<String> startWarnings,
-      Supplier<List<NodeWarning>> ownWarnings,
-      AtomicReference<Runnable> closeStatus,
-      boolean isUrgent) {
-    this.closeStatus = closeStatus;
-    this.ownWarnings = ownWarnings;
-    this.isUrgent = isUrgent;
-    this.startWarnings = startWarnings;
-    this.node = node;
-    this.timeout = timeout;
-  }
+public interface PaxosNode<C, R> extends AutoCloseable {
 
   /**
    * Returns a builder for a node that replicates the given state machine. Each start needs a new
@@ -132,8 +74,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    *
    * @throws IllegalArgumentException if an argument is null
    */
-  public static <C, R> Builder<C, R> builder(StateMachine<C, R> machine, Codec<C> codec) {
-    return new Builder<>(required(machine, "a state machine"), required(codec, "a codec"));
+  static <C, R> Builder<C, R> builder(StateMachine<C, R> machine, Codec<C> codec) {
+    return NodeHandle.builder(machine, codec);
   }
 
   /**
@@ -148,18 +90,15 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * @param <C> the command type; any type works, because a witness applies no commands
    * @param <R> the result type; any type works, because a witness returns no results
    */
-  public static <C, R> Builder<C, R> witness() {
-    NoStateMachine<C, R> nothing = new NoStateMachine<>();
-    return new Builder<>(nothing, nothing);
+  static <C, R> Builder<C, R> witness() {
+    return NodeHandle.witness();
   }
 
   /**
    * Proposes a command with the default timeout, {@link PaxosConfig#operationTimeout()}; see {@link
    * #propose(Object, Duration)}.
    */
-  public CompletableFuture<R> propose(C command) {
-    return propose(command, timeout);
-  }
+  CompletableFuture<R> propose(C command);
 
   /**
    * Proposes a command. Works on every node, not only on the leader. The future completes after the
@@ -181,19 +120,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * @param command the command; encoded before this method returns
    * @param timeout how long to wait for the result
    */
-  public CompletableFuture<R> propose(C command, Duration timeout) {
-    return node.propose(command, timeout, isUrgent);
-  }
+  CompletableFuture<R> propose(C command, Duration timeout);
 
   /** Runs a query with the default timeout; see {@link #read(Consistency, Function, Duration)}. */
-  public <T> CompletableFuture<T> read(Consistency consistency, Supplier<T> query) {
-    return read(consistency, at -> query.get(), timeout);
-  }
+  <T> CompletableFuture<T> read(Consistency consistency, Supplier<T> query);
 
   /** Runs a query with the default timeout; see {@link #read(Consistency, Function, Duration)}. */
-  public <T> CompletableFuture<T> read(Consistency consistency, Function<Moment, T> query) {
-    return read(consistency, query, timeout);
-  }
+  <T> CompletableFuture<T> read(Consistency consistency, Function<Moment, T> query);
 
   /**
    * Runs a query against this node's state machine. Works on every node, not only on the leader. No
@@ -213,10 +146,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    *     Moment#timeMillis() replicated clock}
    * @param timeout how long to wait for the result
    */
-  public <T> CompletableFuture<T> read(
-      Consistency consistency, Function<Moment, T> query, Duration timeout) {
-    return node.read(consistency, query, timeout, isUrgent);
-  }
+  <T> CompletableFuture<T> read(
+      Consistency consistency, Function<Moment, T> query, Duration timeout);
 
   /**
    * Returns a view of this node whose proposals and reads pass an overload: they overtake those
@@ -225,9 +156,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * that keep a service alive, such as keep-alives and health checks. Many of them delay
    * everything. All other methods, {@link #close} too, act on this node.
    */
-  public PaxosNode<C, R> urgent() {
-    return new PaxosNode<>(node, timeout, startWarnings, ownWarnings, closeStatus, true);
-  }
+  PaxosNode<C, R> urgent();
 
   /**
    * Transfers leadership from this node to another member. The future completes when this node has
@@ -238,9 +167,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * IllegalArgumentException} if the target is not eligible to lead. After a failed transfer, the
    * leader keeps leading unless another node was elected.
    */
-  public CompletableFuture<Void> transferLeadership(NodeId target) {
-    return node.call(it -> it.transferLeadership(target));
-  }
+  CompletableFuture<Void> transferLeadership(NodeId target);
 
   /**
    * Changes the members of the cluster. Works on every member. For example, {@code
@@ -263,9 +190,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * @throws IllegalArgumentException if the target members are invalid, for instance because no
    *     member would vote, or because an id was used before
    */
-  public CompletableFuture<ClusterConfiguration> changeMembers(Consumer<MembershipEdit> change) {
-    return node.call(it -> it.changeMembers(now -> MembershipEdit.wanted(now, change)));
-  }
+  CompletableFuture<ClusterConfiguration> changeMembers(Consumer<MembershipEdit> change);
 
   /**
    * Returns the expected result of {@link #changeMembers} without changing anything: the resulting
@@ -276,12 +201,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * @throws IllegalArgumentException if the target members are invalid, or if this node is not a
    *     member
    */
-  public MembershipPreview previewMembers(Consumer<MembershipEdit> change) {
-    NodeStatus status = status();
-    MembershipPreview preview = MembershipPreview.of(status, change);
-    Development.requireAlone(status.identity(), preview.members().members().keySet());
-    return preview;
-  }
+  MembershipPreview previewMembers(Consumer<MembershipEdit> change);
 
   /**
    * Takes a snapshot of this node's state machine now, whether one is due or not. The future
@@ -289,17 +209,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * up to the snapshot before this one. The future fails with a {@link RejectedException} if the
    * snapshot could not be written; the node continues.
    */
-  public CompletableFuture<Long> snapshot() {
-    return node.call(RunningNode::snapshot);
-  }
+  CompletableFuture<Long> snapshot();
 
   /**
    * Erases with the {@linkplain ErasureOptions#defaults default options}; see {@link
    * #erase(ErasureOptions)}.
    */
-  public CompletableFuture<Erasure> erase() {
-    return erase(ErasureOptions.defaults());
-  }
+  CompletableFuture<Erasure> erase();
 
   /**
    * Removes what the state no longer contains from the files of every member: the log with all
@@ -316,24 +232,17 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * OutcomeUnknownException} if this node stops, or the request is not chosen in time. It is always
    * safe to call again.
    */
-  public CompletableFuture<Erasure> erase(ErasureOptions options) {
-    Objects.requireNonNull(options, "options");
-    return node.call(it -> it.erase(options));
-  }
+  CompletableFuture<Erasure> erase(ErasureOptions options);
 
   /** Saves a {@link #backup() backup} to a new file, durably, and returns the backup's slot. */
-  public CompletableFuture<Long> backup(Path file) {
-    return node.call(it -> it.backup(file));
-  }
+  CompletableFuture<Long> backup(Path file);
 
   /**
    * Takes a backup of the replicated state, with every command whose result any client had received
    * before this call. Requires a leader, but works on any node that can {@link #snapshot}. Read the
    * stream at any pace, for instance with {@link Backup#save}, and then close it.
    */
-  public CompletableFuture<InputStream> backup() {
-    return node.call(RunningNode::backup);
-  }
+  CompletableFuture<InputStream> backup();
 
   /**
    * Runs a task whenever this node leads, until the registration or the node is closed. The task
@@ -352,58 +261,31 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * disputed state. The only voter of a cluster keeps its term even if its process is paused for a
    * long time.
    */
-  public Registration whileLeading(LeaderTask task) {
-    return node.whileLeading(required(task, "a task"));
-  }
+  Registration whileLeading(LeaderTask task);
 
   /**
    * Adds a listener, which receives the events of the node from now on. Use {@link
    * Builder#listener} to receive all events since the start.
    */
-  public void addListener(NodeListener listener) {
-    node.addListener(required(listener, "a listener"));
-  }
+  void addListener(NodeListener listener);
 
   /** Registers a callback that receives the node's latency measurements from now on. */
-  public void addTimings(NodeTimings timings) {
-    node.addTimings(required(timings, "a receiver of timings"));
-  }
+  void addTimings(NodeTimings timings);
 
   /**
    * Returns the cluster's active command version, as far as this node knows. Commands of this
    * version can be proposed; see {@link StateMachine#newestCommandVersion}. Never blocks.
    */
-  public int commandVersion() {
-    return node.members().versions().commands();
-  }
+  int commandVersion();
 
   /** Returns the name of this node's group on its host; empty if the node has no host. */
-  public Optional<String> group() {
-    return node.groupName();
-  }
+  Optional<String> group();
 
   /** Returns the current status of the node. Never blocks. */
-  public NodeStatus status() {
-    return node.status();
-  }
+  NodeStatus status();
 
   /** Returns the status together with the lag, the warnings and the cluster id. Never blocks. */
-  public NodeDetails details() {
-    NodeDetails details = node.details();
-    List<NodeWarning> all = new ArrayList<>(details.warnings());
-    warnings().forEach(it -> all.add(NodeWarning.of(NodeWarning.OPTIONS, it)));
-    all.addAll(ownWarnings.get());
-    node.obstacle().ifPresent(it -> all.add(NodeWarning.of(NodeWarning.NOT_JOINED, it)));
-    node.refusal().ifPresent(it -> all.add(NodeWarning.of(NodeWarning.TWO_HISTORIES, it)));
-    return details.withWarnings(all);
-  }
-
-  /** Returns the warnings without those that the start has logged. */
-  private List<NodeWarning> laterWarnings() {
-    return details().warnings().stream()
-        .filter(it -> !startWarnings.contains(it.message()))
-        .toList();
-  }
+  NodeDetails details();
 
   /**
    * Returns a future that completes as soon as this node is {@linkplain NodeHealth ready}: it knows
@@ -412,9 +294,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * has no timeout; while it is incomplete, {@link NodeStatus#health} says why. It fails with a
    * {@link RejectedException} if the node stops first.
    */
-  public CompletableFuture<Void> whenReady() {
-    return node.whenReady();
-  }
+  CompletableFuture<Void> whenReady();
 
   /**
    * Returns what an operator should change in the options of this node, as sentences; empty if
@@ -423,9 +303,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * started with neither {@link Builder#existing} nor {@link Builder#joins}; one if the node cannot
    * call {@link OwningStateMachine#onTime}; and one in {@link Builder#development}. Never blocks.
    */
-  public List<String> warnings() {
-    return Stream.concat(startWarnings.stream(), node.warnings().stream()).toList();
-  }
+  List<String> warnings();
 
   /**
    * Waits until the node has stopped, and returns the reason if it has failed; empty if it was
@@ -434,11 +312,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    *
    * @throws IllegalStateException if called on one of the node's own threads
    */
-  public Optional<String> awaitStop() throws InterruptedException {
-    Optional<String> failure = node.awaitStop();
-    closeStatus.get().run(); // That port would keep the process alive.
-    return failure;
-  }
+  Optional<String> awaitStop() throws InterruptedException;
 
   /**
    * Closes the node. It accepts no more operations, transfers leadership if it leads, waits up to
@@ -451,10 +325,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * calls have no effect.
    */
   @Override
-  public void close() {
-    node.close();
-    closeStatus.get().run();
-  }
+  void close();
 
   /**
    * Configures and starts a node. {@code self}, {@code members}, {@code log} and {@code transport}
@@ -481,88 +352,16 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * @param <C> the command type
    * @param <R> the result type
    */
-  public static final class Builder<C, R> {
-    private final StateMachine<C, R> machine;
-    private final Codec<C> codec;
-    private ClusterId cluster = new ClusterId("default");
-    private PaxosConfig config = PaxosConfig.defaults();
-    private NodeListener listener = event -> {};
-    private TimeSource time = TimeSource.SYSTEM;
-    private Supplier<List<NodeWarning>> ownWarnings = List::of;
-    private final List<Attachments.WakeUp<C>> wakeUps = new ArrayList<>();
-    private final List<Feed<?>> feeds = new ArrayList<>();
-    private @Nullable DiskState diskState;
-    private List<CommandName> skipped = List.of();
-    private boolean isJoining;
-    private boolean isExisting;
-    private boolean mayFound = true;
-    private boolean isDevelopment;
-    private @Nullable Boolean suspectsSilence;
-    private TableLimits tables = TableLimits.DEFAULT;
-    private @Nullable Duration eraseAfter;
-    private @Nullable Settings given;
-    private @Nullable Settings ofHost;
-    private @Nullable NodeId self;
-    private @Nullable Members members;
-    private @Nullable DurableLog log;
-    private @Nullable Transport transport;
-    private @Nullable Tenancy<PaxosNode<?, ?>> tenancy;
-    private final StartProgress progress = new StartProgress(System::nanoTime);
-    private RunningNode.Launcher launcher = ThreadedNode::start;
-
-    static {
-      Timers.reportPollsTo(TimerPolls::onPoll);
-      BuilderAccess.register(
-          new BuilderAccess() {
-            @Override
-            @SuppressWarnings("unchecked") // the guests of a builder's tenancy take a PaxosNode
-            protected void place(Object builder, Tenancy<?> place) {
-              ((Builder<?, ?>) builder).tenancy = (Tenancy<PaxosNode<?, ?>>) place;
-            }
-
-            @Override
-            protected void limitTables(
-                Object builder, Object settings, Map<Integer, Object> pools) {
-              ((Builder<?, ?>) builder).limitTables((Settings) settings, pools);
-              ((Builder<?, ?>) builder).ofHost = (Settings) settings;
-            }
-
-            @Override
-            protected StartProgress progress(Object builder) {
-              return ((Builder<?, ?>) builder).progress;
-            }
-
-            @Override
-            protected boolean hasStore(Object builder) {
-              return ((Builder<?, ?>) builder).diskState != null;
-            }
-
-            @Override
-            protected void launchWith(Object builder, RunningNode.Launcher launcher) {
-              ((Builder<?, ?>) builder).launcher = launcher;
-            }
-          });
-    }
-
-    private Builder(StateMachine<C, R> machine, Codec<C> codec) {
-      this.machine = machine;
-      this.codec = codec;
-    }
+  interface Builder<C, R> {
 
     /** Sets the id of this node. Required; the id must be in the member list. */
-    public Builder<C, R> self(int id) {
-      this.self = NodeId.of(id);
-      return this;
-    }
+    Builder<C, R> self(int id);
 
     /**
      * Sets the name of the cluster; the default is {@code default}. Nodes of different clusters do
      * not connect to each other.
      */
-    public Builder<C, R> cluster(String name) {
-      this.cluster = new ClusterId(name);
-      return this;
-    }
+    Builder<C, R> cluster(String name);
 
     /**
      * Sets the members of the cluster, as {@code 1=host:port,2=host:port,…}. Required. All initial
@@ -570,25 +369,17 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * start, the list only gives addresses: {@link PaxosNode#changeMembers} adds and removes
      * members.
      */
-    public Builder<C, R> members(String members) {
-      return members(Members.parse(required(members, "members(…)")));
-    }
+    Builder<C, R> members(String members);
 
     /** Sets the members of the cluster; see {@link #members(String)}. */
-    public Builder<C, R> members(Members members) {
-      this.members = members;
-      return this;
-    }
+    Builder<C, R> members(Members members);
 
     /**
      * Makes the node join an existing cluster; call this instead of {@code self} and {@code
      * members}. The members connect to it when {@link PaxosNode#changeMembers} adds it with this id
      * and address ({@code host:port}). Use the same call on every restart of the node.
      */
-    public Builder<C, R> joinsAs(int id, String address) {
-      Member member = Member.parse(NodeId.of(id), required(address, "an address"));
-      return self(id).members(Members.of(List.of(member))).joins();
-    }
+    Builder<C, R> joinsAs(int id, String address);
 
     /**
      * Makes the node join an existing cluster. Unlike {@link #joinsAs}, this requires {@code self}
@@ -604,10 +395,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * with. That can be the empty cluster of a member that was started on an empty directory by
      * mistake. Stop that member, and start the new node again on an empty directory.
      */
-    public Builder<C, R> joins() {
-      this.isJoining = true;
-      return this;
-    }
+    Builder<C, R> joins();
 
     /**
      * Makes {@link #start} fail if the log is missing or empty, so that the node never founds a
@@ -617,10 +405,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * call, at every start except the very first one. A node that {@link #joins} never founds a
      * cluster, but may use this too once it has a directory.
      */
-    public Builder<C, R> existing() {
-      this.isExisting = true;
-      return this;
-    }
+    Builder<C, R> existing();
 
     /**
      * Runs a single member that keeps its data while you edit the state machine. The key is {@code
@@ -640,34 +425,22 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * in the way in which it was founded. A backup can be restored under another name, as an
      * ordinary cluster. For the groups of a host, give the setting to the host.
      */
-    public Builder<C, R> development() {
-      this.isDevelopment = true;
-      return this;
-    }
+    Builder<C, R> development();
 
     /**
      * Sets the log, in which the node stores its votes and snapshots durably. Required. The node
      * closes it on shutdown.
      */
-    public Builder<C, R> log(DurableLog log) {
-      this.log = log;
-      return this;
-    }
+    Builder<C, R> log(DurableLog log);
 
     /**
      * Sets the transport, by which the node exchanges messages with its peers. Required. The node
      * closes it on shutdown.
      */
-    public Builder<C, R> transport(Transport transport) {
-      this.transport = transport;
-      return this;
-    }
+    Builder<C, R> transport(Transport transport);
 
     /** Sets the configuration; the default is {@link PaxosConfig#defaults()}. */
-    public Builder<C, R> config(PaxosConfig config) {
-      this.config = required(config, "config(…)");
-      return this;
-    }
+    Builder<C, R> config(PaxosConfig config);
 
     /**
      * Sets whether a follower starts an election when the leader has been silent for longer than is
@@ -694,10 +467,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      *       other members relay the messages. Relaying is slower, so repair the link.
      * </ul>
      */
-    public Builder<C, R> suspectSilence(boolean isSuspected) {
-      this.suspectsSilence = isSuspected;
-      return this;
-    }
+    Builder<C, R> suspectSilence(boolean isSuspected);
 
     /**
      * Has the cluster {@linkplain PaxosNode#erase erase} by itself so long after a command, so that
@@ -707,13 +477,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the time is negative, or below a second but not zero
      */
-    public Builder<C, R> eraseAfter(Duration time) {
-      if (!required(time, "eraseAfter(…)").isZero() && time.toSeconds() < 1) {
-        throw new IllegalArgumentException("erase-after must be at least 1s, or 0 to turn it off");
-      }
-      this.eraseAfter = time.isZero() ? null : time;
-      return this;
-    }
+    Builder<C, R> eraseAfter(Duration time);
 
     /**
      * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
@@ -724,49 +488,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      *
      * @throws IllegalArgumentException if a value is invalid
      */
-    public Builder<C, R> settings(Settings settings) {
-      given = given == null ? settings : settings.or(given);
-      if (settings.has(DevelopmentSettings.KEY)) {
-        isDevelopment = DevelopmentSettings.isOn(settings);
-      }
-      if (isDevelopment) {
-        DevelopmentSettings.check(settings);
-      }
-      settings.get("id", it -> (int) Values.number(it, 1, Integer.MAX_VALUE)).ifPresent(this::self);
-      cluster = settings.get("cluster", ClusterId::new).orElse(cluster);
-      isJoining = settings.get("join", Values::bool).orElse(isJoining);
-      isExisting = settings.get("existing", Values::bool).orElse(isExisting);
-      mayFound = settings.get("bootstrap", Values::bool).orElse(mayFound);
-      skipped = settings.get("skip-commands", CommandName::parseAll).orElse(skipped);
-      settings.get("suspect-silence", Values::bool).ifPresent(this::suspectSilence);
-      var unused = settings.get("erase-after", it -> eraseAfter(Values.duration(it)));
-      limitTables(settings, new HashMap<>(Map.of(QueryPool.DEFAULT_THREADS, tables.queries())));
-      config = config.with(settings);
-      Optional<Members> listed = settings.get("members", Members::parse);
-      listed.ifPresent(this::members);
-      return settings
-          .get(
-              "join-as",
-              address -> {
-                if (self == null || listed.isPresent()) {
-                  throw new IllegalArgumentException("set id too, and leave out members");
-                }
-                if (settings.has("join") && !isJoining) {
-                  throw new IllegalArgumentException("contradicts join=false; remove one of them");
-                }
-                return joinsAs(self.value(), address);
-              })
-          .orElse(this);
-    }
+    Builder<C, R> settings(Settings settings);
 
     /**
      * Sets the wall clock; the default is the system clock. To control {@link Moment#timeMillis} in
      * a test, set the clock on a majority of the nodes.
      */
-    public Builder<C, R> wallClock(InstantSource wallClock) {
-      this.time = TimeSource.withWallClock(required(wallClock, "wallClock(…)"));
-      return this;
-    }
+    Builder<C, R> wallClock(InstantSource wallClock);
 
     /**
      * Has deadlines fire on an idle cluster: when the deadline is due, the leader proposes {@code
@@ -778,29 +506,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @param command a command that makes {@code apply} deal with what is due, and is harmless when
      *     nothing is. It is proposed again, once per tick at most, while the deadline stays due
      */
-    public Builder<C, R> wakeUp(LongSupplier deadlineMillis, C command) {
-      // A command that cannot be encoded fails here, and not on the leader when it is due.
-      var unused = codec.encode(required(command, "a command for wakeUp(…)"));
-      wakeUps.add(
-          new Attachments.WakeUp<>(
-              required(deadlineMillis, "a deadline for wakeUp(…)"),
-              () -> command,
-              this::wakeUpNow));
-      return this;
-    }
-
-    @SuppressWarnings("unchecked") // a wrapper returns a command of its own
-    private Optional<C> wakeUpNow(C command) {
-      return Wrapper.of(machine)
-          .map(it -> (Optional<C>) it.wakeUp().apply(command))
-          .orElse(Optional.of(command));
-    }
+    Builder<C, R> wakeUp(LongSupplier deadlineMillis, C command);
 
     /** Adds a feed to which the state machine publishes, so that it can be watched. */
-    public Builder<C, R> feed(Feed<?> feed) {
-      feeds.add(required(feed, "feed(…)"));
-      return this;
-    }
+    Builder<C, R> feed(Feed<?> feed);
 
     /**
      * Declares that the state machine keeps its state, or a part of it, in files. <b>The node
@@ -808,10 +517,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * new cluster. Commands are then applied as with {@link PaxosConfig#applyApart}. Call it on
      * every member but witnesses.
      */
-    public Builder<C, R> diskState(DiskState store) {
-      this.diskState = required(store, "diskState(…)");
-      return this;
-    }
+    Builder<C, R> diskState(DiskState store);
 
     /**
      * Skips commands that stop every member, because {@code apply} or {@code decode} throws or
@@ -836,16 +542,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @param names such as {@code 812-3f9c01d2a47be650}; several with commas, or none
      * @throws IllegalArgumentException if a name is malformed
      */
-    public Builder<C, R> skipCommands(String names) {
-      this.skipped = CommandName.parseAll(required(names, "skipCommands(…)"));
-      return this;
-    }
+    Builder<C, R> skipCommands(String names);
 
     /** Sets the listener that receives the events of the node. */
-    public Builder<C, R> listener(NodeListener listener) {
-      this.listener = required(listener, "listener(…)");
-      return this;
-    }
+    Builder<C, R> listener(NodeListener listener);
 
     /**
      * Adds warnings of the application to the {@linkplain PaxosNode#details details} of the node.
@@ -854,12 +554,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      *
      * @param warnings called by any thread, so it must not block or read the state
      */
-    public Builder<C, R> warnings(Supplier<List<NodeWarning>> warnings) {
-      Supplier<List<NodeWarning>> earlier = ownWarnings;
-      required(warnings, "warnings(…)");
-      ownWarnings = () -> Stream.concat(earlier.get().stream(), warnings.get().stream()).toList();
-      return this;
-    }
+    Builder<C, R> warnings(Supplier<List<NodeWarning>> warnings);
 
     /**
      * Starts the node and returns when it accepts connections. It does not wait for a leader or for
@@ -878,153 +573,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      *     each other
      * @throws IllegalStateException if a node was already started with this state machine object
      */
-    public PaxosNode<C, R> start() throws IOException {
-      try {
-        return tenancy == null ? startNode() : tenancy.start(this::startNode);
-      } catch (IOException e) {
-        throw isDevelopment ? Development.withRemedy(e) : e;
-      }
-    }
-
-    private PaxosNode<C, R> startNode() throws IOException {
-      if (tenancy == null && given != null) {
-        given.refuse(
-            key -> key.startsWith("fleet."),
-            "needs a host; give the settings to PaxosHost.builder(), and start this node as its"
-                + " main()");
-      }
-      var checked = options(); // so that a missing one is reported before any warning
-      Settings all = given == null ? Settings.of(Map.of()) : given;
-      if (!(checked.transport() instanceof NoPeers)) {
-        UnusedSettings.ofTransport(all);
-      }
-      if (tenancy == null) {
-        boolean hasNoClients = !(machine instanceof OwningSessions || checked.isWitness());
-        UnusedSettings.ofLoneNode(all, config.leaseDuration(), hasNoClients, EventLogger::warn);
-      }
-      boolean opensStatus = tenancy == null && StatusPort.isLeftToMember(all);
-      progress.begin(checked.cluster().name(), checked.self().value());
-      List<String> warnings = new ArrayList<>(missedCalls());
-      if (isDevelopment) {
-        warnings.add(Development.WARNING);
-      }
-      warnings.forEach(EventLogger::warn);
-      PaxosNode<C, R> started =
-          new PaxosNode<>(
-              new NodeSlot<>(this::options, () -> launcher, tenancy),
-              config.operationTimeout(),
-              warnings,
-              ownWarnings,
-              new AtomicReference<>(() -> {}),
-              false);
-      UnusedSettings.note(started, ofHost == null ? all : all.or(ofHost));
-      if (opensStatus) {
-        try {
-          started.closeStatus.set(StatusPort.ofNode(started, all));
-        } catch (IOException | RuntimeException e) {
-          started.close();
-          throw e;
-        }
-      }
-      started.node.logWarnings(started::laterWarnings);
-      progress.end();
-      return started;
-    }
-
-    private void limitTables(Settings settings, Map<Integer, Object> pools) {
-      int threads =
-          settings
-              .get("query-threads", it -> (int) Values.number(it, 1, 1024))
-              .orElse(QueryPool.DEFAULT_THREADS);
-      tables =
-          new TableLimits(
-              settings
-                  .get("tables.stack", it -> TableLimits.checkedStack(Values.size(it)))
-                  .orElse(tables.stackBytes()),
-              settings.get("tables.max-bytes", Values::size).orElse(tables.maxBytes()),
-              settings.get("fail-calls", CallName::parseAll).orElse(tables.failedCalls()),
-              (QueryPool) pools.computeIfAbsent(threads, QueryPool::new),
-              settings.get("tables.store", TableLimits::namesDisk).orElse(tables.isOnDisk()),
-              settings
-                  .get("tables.memory", it -> TableLimits.checkedMemory(Values.size(it)))
-                  .orElse(tables.memoryBytes()),
-              settings
-                  .get("slow-request-threshold", Values::duration)
-                  .orElse(tables.slowRequest()));
-    }
-
-    /** A host gives its nodes their ids and members, also in development. */
-    private void checkDevelopment() {
-      if (tenancy != null && !Development.isOf(cluster)) {
-        throw new IllegalArgumentException(
-            "development is for all groups of a host; give that setting to the host, not to a node");
-      } else if (isJoining || (tenancy == null && (self != null || members != null))) {
-        throw new IllegalArgumentException(
-            "development runs one member without peers, and contradicts self(…), members(…) and"
-                + " joins(). In production, remove development; otherwise remove these calls");
-      }
-    }
-
-    private NodeSettings<C, R> options() {
-      if (isDevelopment) {
-        checkDevelopment();
-      }
-      boolean isPlaced = !isDevelopment || tenancy != null;
-      NodeId id =
-          required(
-              isPlaced ? self : Development.MEMBER.id(),
-              given == null ? "self(…)" : "the setting " + given.nameOf("id"));
-      Members all =
-          required(
-              isPlaced ? members : Members.of(List.of(Development.MEMBER)),
-              given == null
-                  ? "members(…)"
-                  : "the setting " + given.nameOf("members") + " or " + given.nameOf("join-as"));
-      DurableLog disk = required(log, "log(…)");
-      Transport network = isDevelopment ? new NoPeers() : required(transport, "transport(…)");
-      if (diskState == null && machine.innermost() instanceof DiskState) {
-        throw new IllegalArgumentException(
-            "the state machine is a DiskState, but the node would not know of its files; pass it to"
-                + " diskState(…) of the builder too");
-      }
-      return new NodeSettings<>(
-          Development.nameOf(cluster, isDevelopment),
-          id,
-          all,
-          isJoining,
-          machine,
-          codec,
-          disk,
-          network,
-          config,
-          listener,
-          time,
-          Levels.OWN,
-          isExisting || !(mayFound || isJoining),
-          new Attachments<>(wakeUps, feeds, diskState, skipped, eraseAfter, tables, progress),
-          suspectsSilence != null
-              ? suspectsSilence
-              : NodeSettings.suspectsSilenceByDefault(config));
-    }
-
-    /** Only warns: to make the calls would change what the commands in existing logs do. */
-    private List<String> missedCalls() {
-      if (!(machine.innermost() instanceof OwningStateMachine)) {
-        return List.of();
-      }
-      String name = machine.innermost().getClass().getName();
-      if (machine instanceof OwningStateMachine || machine instanceof SessionMachine) {
-        return List.of(
-            "this node never calls onTime or onSessionEnd of "
-                + name
-                + ". If it needs them, run it in an Endpoint or in OwningSessions, on a new cluster");
-      }
-      return wakeUps.isEmpty()
-          ? List.of(
-              "while the cluster is idle, this node calls neither onTime nor onSessionEnd of "
-                  + name
-                  + ". Add wakeUp(sessions::nextDeadlineMillis, SessionRequest.tick()) to its builder")
-          : List.of();
-    }
+    PaxosNode<C, R> start() throws IOException;
   }
 }

@@ -1,7 +1,5 @@
 package io.github.multipaxos;
 
-import io.github.multipaxos.timing.RequestTimes;
-import io.github.multipaxos.timing.StatisticsAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -19,14 +17,7 @@ public final class StateStatistics {
           List.of(),
           0,
           new Store("", 0, Duration.ZERO, Duration.ZERO, 0),
-          List.of(),
-          new RequestTimes());
-
-  static {
-    StatisticsAccess.register(
-        it -> ((StateStatistics) it).requests,
-        (it, requests) -> ((StateStatistics) it).withRequests(requests));
-  }
+          List.of());
 
   private record Store(
       String name,
@@ -41,7 +32,6 @@ public final class StateStatistics {
   private final long snapshotBytes;
   private final Store store;
   private final List<MigrationProgress> migrations;
-  private final RequestTimes requests; // live counts, which only the library reads
 
   private StateStatistics(
       List<TableSize> tables,
@@ -49,9 +39,7 @@ public final class StateStatistics {
       List<Failures> failures,
       long snapshotBytes,
       Store store,
-      List<MigrationProgress> migrations,
-      RequestTimes requests) {
-    this.requests = requests;
+      List<MigrationProgress> migrations) {
     this.migrations = List.copyOf(migrations);
     this.store = store;
     this.tables = List.copyOf(tables);
@@ -65,33 +53,24 @@ public final class StateStatistics {
     return EMPTY;
   }
 
-  private StateStatistics withRequests(RequestTimes requests) {
-    return new StateStatistics(
-        tables, indexes, failures, snapshotBytes, store, migrations, requests);
-  }
-
   /** Returns a copy with other {@link #tables}. */
   public StateStatistics withTables(List<TableSize> tables) {
-    return new StateStatistics(
-        tables, indexes, failures, snapshotBytes, store, migrations, requests);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
   }
 
   /** Returns a copy with other {@link #indexes}. */
   public StateStatistics withIndexes(List<TableSize> indexes) {
-    return new StateStatistics(
-        tables, indexes, failures, snapshotBytes, store, migrations, requests);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
   }
 
   /** Returns a copy with other {@link #failures}. */
   public StateStatistics withFailures(List<Failures> failures) {
-    return new StateStatistics(
-        tables, indexes, failures, snapshotBytes, store, migrations, requests);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
   }
 
   /** Returns a copy with other {@link #snapshotBytes}. */
   public StateStatistics withSnapshotBytes(long snapshotBytes) {
-    return new StateStatistics(
-        tables, indexes, failures, snapshotBytes, store, migrations, requests);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
   }
 
   /**
@@ -121,8 +100,7 @@ public final class StateStatistics {
 
   /** Returns a copy with other {@link #migrations}. */
   public StateStatistics withMigrations(List<MigrationProgress> migrations) {
-    return new StateStatistics(
-        tables, indexes, failures, snapshotBytes, store, migrations, requests);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
   }
 
   /**
@@ -154,8 +132,7 @@ public final class StateStatistics {
             Objects.requireNonNull(lastRestore, "lastRestore"),
             this.store.diskStalls,
             this.store.pendingCompactionBytes),
-        migrations,
-        requests);
+        migrations);
   }
 
   /**
@@ -173,8 +150,7 @@ public final class StateStatistics {
             store.lastRestore,
             Objects.requireNonNull(diskStalls, "diskStalls"),
             pendingCompactionBytes),
-        migrations,
-        requests);
+        migrations);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.github.multipaxos;
 
+import io.github.multipaxos.failure.TimerPolls;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +47,6 @@ public final class Timers<K extends Comparable<? super K>> {
 
   private static final int FORMAT = 1;
 
-  /** Tells the node of each poll, so that it does not blame a command for a timer's failure. */
-  private static volatile Consumer<Boolean> polls = isDue -> {};
-
   private final TreeMap<K, Timer<K>> byKey = new TreeMap<>();
   private final TreeSet<Timer<K>> byTime = new TreeSet<>();
 
@@ -64,10 +61,6 @@ public final class Timers<K extends Comparable<? super K>> {
 
   /** Creates an instance without timers. */
   public Timers() {}
-
-  static void reportPollsTo(Consumer<Boolean> observer) {
-    polls = observer;
-  }
 
   /** Sets the deadline of a key, in place of an earlier one. */
   public void schedule(K key, long atMillis) {
@@ -92,7 +85,7 @@ public final class Timers<K extends Comparable<? super K>> {
   /** Removes and returns the first timer that is due, by deadline and then by key. */
   public Optional<K> pollDue(Moment at) {
     boolean isDue = !byTime.isEmpty() && byTime.first().atMillis() <= at.timeMillis();
-    polls.accept(isDue);
+    TimerPolls.onPoll(isDue); // so that the node does not blame a command for a timer's failure
     if (!isDue) {
       return Optional.empty();
     }

@@ -244,7 +244,7 @@ public final class DelayEstimator<P> {
   }
 
   /** Returns the delay of the last operation that was answered. */
-  long previousNanos() {
+  public long previousNanos() {
     return previousNanos;
   }
 

@@ -26,7 +26,7 @@ public final class Retry<T> {
   private final Function<Duration, CompletableFuture<T>> call;
   private final RetryPolicy policy;
   private final RetryTimer timer;
-  private final CallQueue.@Nullable Call queued;
+  private final @Nullable Queued queued;
   private final long deadlineNanos;
   private final CompletableFuture<T> outcome = new CompletableFuture<>();
   private volatile boolean mayBeApplied;
@@ -36,7 +36,7 @@ public final class Retry<T> {
       RetryPolicy policy,
       RetryTimer timer,
       Duration timeout,
-      CallQueue.@Nullable Call queued) {
+      @Nullable Queued queued) {
     this.queued = queued;
     this.call = call;
     this.policy = policy;
@@ -58,7 +58,7 @@ public final class Retry<T> {
       RetryTimer timer,
       Duration timeout,
       boolean mayBeApplied,
-      CallQueue.@Nullable Call queued) {
+      @Nullable Queued queued) {
     Retry<T> retry = new Retry<>(call, policy, timer, timeout, queued);
     retry.mayBeApplied = mayBeApplied;
     retry.attempt(retry.leftNanos());
@@ -122,9 +122,7 @@ public final class Retry<T> {
     if (policy.isTooLate(leftNanos)) {
       fail(last);
     } else if (!outcome.isDone()) {
-      switch (queued != null && policy.isOverload(last)
-          ? queued.turn(mayBeApplied)
-          : CallQueue.Turn.RETRY) {
+      switch (queued != null && policy.isOverload(last) ? queued.turn(mayBeApplied) : Turn.RETRY) {
         case RETRY -> attempt(leftNanos);
         case WAIT -> pause(last);
         case GIVE_UP -> fail(last);
@@ -147,5 +145,18 @@ public final class Retry<T> {
 
   private long leftNanos() {
     return deadlineNanos - timer.nanos();
+  }
+
+  /** What follows the pause of a call that a member has rejected as overloaded. */
+  public enum Turn {
+    RETRY,
+    WAIT,
+    GIVE_UP
+  }
+
+  /** A call in a queue, whose budget limits the retries under overload. */
+  public interface Queued {
+    /** Decides what follows the pause of this call. */
+    Turn turn(boolean mayBeApplied);
   }
 }

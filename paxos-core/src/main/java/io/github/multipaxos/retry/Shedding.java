@@ -24,7 +24,7 @@ public final class Shedding {
   }
 
   /** Returns how long a newcomer may wait under overload. */
-  static long shortWaitNanos(long timeoutNanos) {
+  public static long shortWaitNanos(long timeoutNanos) {
     return Math.min(SHORT_WAIT_NANOS, timeoutNanos / 4);
   }
 
@@ -65,7 +65,7 @@ public final class Shedding {
   }
 
   /** Returns whether an overload forbids an operation to wait this long, and counts it if so. */
-  synchronized boolean sheds(long timeoutNanos, double waitNanos, long nowNanos) {
+  public synchronized boolean sheds(long timeoutNanos, double waitNanos, long nowNanos) {
     // Callers with much more time than those that were shed may still have only a burst.
     if (isShedding(nowNanos)
         && isServing(timeoutNanos, nowNanos)

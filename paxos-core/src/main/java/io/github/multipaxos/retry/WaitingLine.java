@@ -46,7 +46,7 @@ public final class WaitingLine<T> {
   }
 
   /** Returns a time before which no operation of a line that is not empty is due. */
-  long earliest() {
+  public long earliest() {
     return earliest;
   }
 

@@ -6,7 +6,8 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.retry.LostResults;
-import io.github.multipaxos.wrapper.Parts;
+import io.github.multipaxos.wrapper.Commands;
+import io.github.multipaxos.wrapper.MachineParts;
 import io.github.multipaxos.wrapper.Rerun;
 import io.github.multipaxos.wrapper.TimerTurn;
 import io.github.multipaxos.wrapper.Wrapper;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the application's command type
  * @param <R> the application's result type, which a {@link Codec} serializes
  */
-public final class OwningSessions<C, R>
+public final class OwningSessions<C, R> extends Wrapper.Described
     implements StateMachine<SessionRequest<C>, SessionResponse<R>> {
 
   /** The most by which the session clock advances in one slot, in milliseconds. */
@@ -58,24 +58,10 @@ public final class OwningSessions<C, R>
   /** "OWN2" has the same layout, and says that commands fire no timers of tables at present. */
   private static final int HELD_BACK_FORMAT = 0x4f574e32;
 
-  static {
-    Wrapper.register(
-        OwningSessions.class,
-        it ->
-            new Wrapper(
-                "owning-sessions",
-                it.machine,
-                it::digestAround,
-                () -> it.sessions.evictResultsTo(0),
-                it::isNew,
-                it::wakeUp,
-                it.sessions.answers()));
-  }
-
   private final OwningStateMachine<C, R> machine;
   private final SessionMachine<C, R> sessions;
   private final TreeMap<SessionId, Long> keys = new TreeMap<>();
-  private final transient BiFunction<SessionCommand.Exec<C>, Moment, R> inSession;
+  private final transient Commands<C, SessionId, R> commands;
   private final transient TimerTurn.@Nullable Taker timers;
   private long sessionMillis;
   private long replicatedMillis;
@@ -93,9 +79,10 @@ public final class OwningSessions<C, R>
    */
   public OwningSessions(OwningStateMachine<C, R> machine, Codec<R> results, SessionLimits limits) {
     this.machine = machine;
-    this.timers = Parts.of(machine, TimerTurn.Taker.class).orElse(null);
+    MachineParts.Tables tables = MachineParts.of(machine).tables();
+    this.timers = tables == null ? null : tables.timers();
     this.sessions = new SessionMachine<>(machine, results, limits);
-    this.inSession = (exec, at) -> machine.apply(exec.command(), exec.session(), at);
+    this.commands = commandsOf(machine);
   }
 
   @Override
@@ -152,7 +139,14 @@ public final class OwningSessions<C, R>
             || !(command instanceof SessionCommand.Close || mayRenew(session, at)))) {
       return new SessionReply.Rejected<>(SessionReply.RejectionCause.EXPIRED);
     }
-    SessionReply<R> reply = sessions.apply(command, request.isWide(), at, sessionMillis, inSession);
+    SessionReply<R> reply =
+        command instanceof SessionCommand.Plain<C> plain
+            ? new SessionReply.Applied<>(commands.run(plain.command(), null, at))
+            : sessions.answer(command, request.isWide(), at, sessionMillis);
+    if (reply == null) {
+      var exec = (SessionCommand.Exec<C>) command;
+      reply = sessions.keep(exec, commands.run(exec.command(), exec.session(), at));
+    }
     sessions.evictResultsTo(Math.max(0, machine.maxCachedResultBytes(at)));
     if (reply instanceof SessionReply.Opened<R> opened) {
       keys.put(opened.session(), key);
@@ -300,5 +294,25 @@ public final class OwningSessions<C, R>
   @Override
   public StateMachine<?, ?> innermost() {
     return machine.innermost();
+  }
+
+  @Override
+  protected Wrapper describe() {
+    return new Wrapper(
+        "owning-sessions",
+        machine,
+        this::digestAround,
+        () -> sessions.evictResultsTo(0),
+        this::isNew,
+        this::wakeUp,
+        sessions.answers());
+  }
+
+  @SuppressWarnings("unchecked") // a state machine has one type of commands and of results
+  private static <C, R> Commands<C, SessionId, R> commandsOf(OwningStateMachine<C, R> machine) {
+    return machine instanceof Commands.Owner<?, ?, ?> owner
+        ? (Commands<C, SessionId, R>) owner.commandRunner()
+        : (command, session, at) ->
+            session == null ? machine.apply(command, at) : machine.apply(command, session, at);
   }
 }

@@ -8,6 +8,7 @@ import io.github.multipaxos.session.SessionCommand.KeepAlive;
 import io.github.multipaxos.session.SessionCommand.Open;
 import io.github.multipaxos.session.SessionCommand.Plain;
 import io.github.multipaxos.wrapper.MigrationName;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> the application's command type
  */
-final class SessionCodec<C> implements Codec<SessionCommand<C>> {
+final class SessionCodec<C> implements Wrapper.Format<SessionCommand<C>> {
 
   private static final byte VERSION = 1;
 
@@ -146,5 +147,10 @@ final class SessionCodec<C> implements Codec<SessionCommand<C>> {
 
   private static SessionId id(ByteBuffer in) {
     return new SessionId(in.getLong(), in.getInt());
+  }
+
+  @Override
+  public String kind() {
+    return "sessions";
   }
 }

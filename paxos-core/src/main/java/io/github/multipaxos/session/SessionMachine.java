@@ -17,7 +17,6 @@ import io.github.multipaxos.session.SessionReply.RejectionCause;
 import io.github.multipaxos.wrapper.AnswerSchema;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import io.github.multipaxos.wrapper.CodecNames;
-import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -25,8 +24,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,21 +45,14 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the application's command type
  * @param <R> the application's result type, which a {@link Codec} serializes
  */
-public final class SessionMachine<C, R>
+public final class SessionMachine<C, R> extends Wrapper.Described
     implements StateMachine<SessionCommand<C>, SessionReply<R>> {
-
-  static {
-    Wrapper.register(
-        SessionMachine.class,
-        it -> new Wrapper("sessions", it.machine, it::digestAround, it.answers));
-  }
 
   private final StateMachine<C, R> machine;
   private final Codec<R> resultCodec;
   private final int resultNames;
   private final transient AnswerSchema answers;
   private final SessionLimits limits;
-  private final transient BiFunction<Exec<C>, Moment, R> withoutSession;
   private final transient RareWarning codecWarning = new RareWarning(SessionMachine.class);
   private SessionTable table;
 
@@ -80,17 +72,23 @@ public final class SessionMachine<C, R>
     Set<String> names = resultCodec.names();
     this.resultNames = CodecNames.versionOf(names);
     this.answers =
-        Parts.of(resultCodec, AnswerSchema.class)
-            .orElse(AnswerSchema.of(names, Collections.emptySet()));
+        resultCodec instanceof AnswerSchema.Owner owner
+            ? owner.answers()
+            : AnswerSchema.of(names, Collections.emptySet());
     this.limits = limits;
-    this.withoutSession = (exec, at) -> machine.apply(exec.command(), at);
     this.table = new SessionTable(limits);
   }
 
   @Override
   public SessionReply<R> apply(SessionCommand<C> command, Moment at) {
     table.expire(at.timeMillis());
-    return apply(command, false, at, at.timeMillis(), withoutSession);
+    if (command instanceof Plain<C> plain) {
+      return new SessionReply.Applied<>(machine.apply(plain.command(), at));
+    }
+    SessionReply<R> reply = answer(command, false, at, at.timeMillis());
+    return reply != null
+        ? reply
+        : keep((Exec<C>) command, machine.apply(((Exec<C>) command).command(), at));
   }
 
   AnswerSchema answers() {
@@ -122,23 +120,17 @@ public final class SessionMachine<C, R>
   }
 
   /**
-   * Applies a command, after {@link #expire}.
+   * Answers a request of a session, after {@link #expire}. Returns null for a command that has yet
+   * to be applied, whose result must go to {@link #keep}.
    *
    * @param nowMillis the clock by which sessions expire
-   * @param application applies a command of a session that is not a duplicate
    */
-  SessionReply<R> apply(
-      SessionCommand<C> command,
-      boolean isWide,
-      Moment at,
-      long nowMillis,
-      BiFunction<Exec<C>, Moment, R> application) {
-    if (command instanceof Plain<C> plain) {
-      return new SessionReply.Applied<>(machine.apply(plain.command(), at));
-    } else if (command instanceof Open<C> open) {
+  @Nullable SessionReply<R> answer(
+      SessionCommand<C> command, boolean isWide, Moment at, long nowMillis) {
+    if (command instanceof Open<C> open) {
       return open(open, at, nowMillis);
     } else if (command instanceof Exec<C> exec) {
-      return exec(exec, isWide, at, nowMillis, application);
+      return admit(exec, isWide, nowMillis);
     } else if (command instanceof KeepAlive<C> keepAlive) {
       return keepAlive(keepAlive, nowMillis);
     }
@@ -152,12 +144,7 @@ public final class SessionMachine<C, R>
         : new SessionReply.Opened<>(opened.id(), opened.ttlMillis(), limits.maxInFlightCommands());
   }
 
-  private SessionReply<R> exec(
-      Exec<C> exec,
-      boolean isWide,
-      Moment at,
-      long nowMillis,
-      BiFunction<Exec<C>, Moment, R> application) {
+  private @Nullable SessionReply<R> admit(Exec<C> exec, boolean isWide, long nowMillis) {
     SessionState session = table.find(exec.session());
     if (session == null) {
       return refused(RejectionCause.EXPIRED);
@@ -177,7 +164,13 @@ public final class SessionMachine<C, R>
     if (sequence - session.acknowledgedThrough() > window) {
       return refused(RejectionCause.TOO_MANY_IN_FLIGHT);
     }
-    R result = application.apply(exec, at);
+    return null;
+  }
+
+  /** Stores the result of a command for its retries, and returns its reply. */
+  SessionReply<R> keep(Exec<C> exec, R result) {
+    SessionState session = Objects.requireNonNull(table.find(exec.session()));
+    long sequence = exec.sequence();
     SessionReply<R> reply = new SessionReply.Applied<>(result);
     int budget = Math.max(BoundedCodec.ANSWER_BYTES, limits.maxResultBytes());
     boolean isOversized = false;
@@ -324,5 +317,10 @@ public final class SessionMachine<C, R>
    */
   public long tableDigest() {
     return table.digest();
+  }
+
+  @Override
+  protected Wrapper describe() {
+    return new Wrapper("sessions", machine, this::digestAround, answers);
   }
 }

@@ -3,6 +3,7 @@ package io.github.multipaxos.session;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.wrapper.TimerTurn;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
@@ -115,7 +116,12 @@ public final class SessionRequest<C> {
   /** Returns a codec that encodes the application's commands with {@code commands}. */
   public static <C> Codec<SessionRequest<C>> codec(Codec<C> commands) {
     SessionCodec<C> inner = new SessionCodec<>(commands);
-    return new Codec<>() {
+    return new Wrapper.Format<>() {
+      @Override
+      public String kind() {
+        return "owning-sessions";
+      }
+
       @Override
       public byte[] encode(SessionRequest<C> request) {
         return request.encode(inner);

@@ -16,8 +16,8 @@
  * <h2>How a session works</h2>
  *
  * <p>When a command times out, you do not know whether it was applied. A session makes a retry
- * safe. A {@code PaxosClient} has a session already, so this package is for users of a plain state
- * machine.
+ * safe. A {@code PaxosClient} has a session already, and an {@code Endpoint} of paxos-client gives
+ * one to any {@code ServiceMachine}. This package is for a server with a protocol of its own.
  *
  * <p>The client gives each command of its session a number, the <em>sequence number</em>. The
  * cluster applies each sequence number of a session only once. If the command has already been
@@ -36,21 +36,9 @@
  * var builder = PaxosNode.builder(machine, SessionCommand.codec(Codec.longs()));
  * }</pre>
  *
- * <p>Complete the builder and start the node. Then open a {@link
- * io.github.multipaxos.session.client.Session}, and send your commands through it. It numbers the
- * commands, retries them until the timeout, and acknowledges their results.
- *
- * <pre>{@code
- * var session = Session.open(node, timeToLive, timeout).join();
- * long total = session.exec(5L).join();
- * }</pre>
- *
- * <h2>Your own protocol</h2>
- *
- * <p>If clients reach your server through a protocol of your own, they can choose the sequence
- * numbers themselves. Your server then wraps each command in a {@code SessionCommand}, together
- * with the client's session id and sequence number. The result of each command is a {@code
- * SessionReply}.
+ * <p>Complete the builder and start the node. Your clients choose the sequence numbers. Your server
+ * wraps each command in a {@code SessionCommand}, together with the client's session id and
+ * sequence number, and proposes it. The result of each command is a {@code SessionReply}.
  *
  * <ul>
  *   <li>Use each sequence number for only one command. If two different commands have the same
@@ -64,10 +52,9 @@
  * <h2>Expiry and limits</h2>
  *
  * <p>A session expires when its client has neither sent a command nor renewed the session for its
- * <em>time to live</em>. A {@code Session} does not renew itself. So choose a time to live that
- * exceeds a client's longest pause plus the longest outage that it should survive. If the wall
- * clocks of most members jump forward, sessions can expire too early. Even then, no command is
- * applied twice.
+ * <em>time to live</em>. Choose a time to live that exceeds a client's longest pause plus the
+ * longest outage that it should survive. If the wall clocks of most members jump forward, sessions
+ * can expire too early. Even then, no command is applied twice.
  *
  * <p>{@link io.github.multipaxos.session.SessionLimits} holds the limits. A client that keeps
  * opening sessions can lock all other clients out, so let only trusted clients open sessions. A

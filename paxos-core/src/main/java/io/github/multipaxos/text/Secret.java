@@ -2,6 +2,8 @@ package io.github.multipaxos.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.github.multipaxos.text.parse.Placeholders;
+import io.github.multipaxos.text.parse.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

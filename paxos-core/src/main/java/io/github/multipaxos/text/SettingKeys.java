@@ -1,5 +1,6 @@
 package io.github.multipaxos.text;
 
+import io.github.multipaxos.text.parse.Values;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

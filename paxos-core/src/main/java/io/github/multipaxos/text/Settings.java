@@ -2,6 +2,9 @@ package io.github.multipaxos.text;
 
 import io.github.multipaxos.failure.UnresolvedPlaceholderException;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.text.parse.Placeholders;
+import io.github.multipaxos.text.parse.TextFile;
+import io.github.multipaxos.text.parse.Values;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;

@@ -57,4 +57,10 @@ public record AnswerSchema(Map<String, Set<String>> results, Set<String> events)
     all.removeIf(it -> it.earlier.isEmpty() || it.later.isEmpty() || it.earlier.equals(it.later));
     return all;
   }
+
+  /** A codec of results that knows more than their names. */
+  public interface Owner {
+    /** Returns the names of the results, and those of the events. */
+    AnswerSchema answers();
+  }
 }

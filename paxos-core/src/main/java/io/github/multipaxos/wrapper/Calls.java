@@ -32,9 +32,6 @@ public interface Calls {
   /** Logs that the present call has overflowed the large stack too, with its name. */
   void onSecondOverflow();
 
-  /** Returns the size of the large stack. */
-  long stackBytes();
-
   /** Runs a task that does not throw on a new thread with the large stack, and waits for it. */
   void onLargeStack(Runnable task);
 
@@ -60,6 +57,6 @@ public interface Calls {
   /** Returns whether the cluster rejects the commands with a retry key. Called by any thread. */
   boolean isSkipped(ByteBuffer retryKey);
 
-  /** Returns the threads for typed queries. */
-  QueryPool queries();
+  /** Returns the settings that bound the tables. */
+  TableLimits limits();
 }

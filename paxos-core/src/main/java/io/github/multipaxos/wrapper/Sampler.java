@@ -19,7 +19,7 @@ public interface Sampler {
 
   /** Returns the sampler of the state machine inside a wrapper, if it has one. */
   static Optional<Sampler> inside(StateMachine<?, ?> machine) {
-    return Parts.inside(machine, Sampler.class);
+    return Optional.ofNullable(MachineParts.inside(machine).sampler());
   }
 
   /**

@@ -1,9 +1,8 @@
 package io.github.multipaxos.wrapper;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.StateMachine;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
@@ -11,9 +10,6 @@ import java.util.function.Predicate;
 /**
  * Describes a state machine of the library that wraps another one, and so has its own part in the
  * commands, the snapshots and the digest.
- *
- * <p>The wrappers are exported classes, whose public methods would become API. Each therefore
- * registers its description when its class is initialized.
  *
  * @param kind the word for the format of its commands and snapshots. It is stored and sent, so it
  *     never changes
@@ -53,16 +49,25 @@ public record Wrapper(
    */
   public interface Adapter {}
 
-  private static final Map<Class<?>, Function<Object, Wrapper>> BY_CLASS =
-      new ConcurrentHashMap<>();
+  /** The superclass of the wrappers. They are final, so applications cannot call its method. */
+  public abstract static class Described {
+    /** Creates a wrapper. */
+    protected Described() {}
 
-  /** Says how to describe the instances of a final class. */
-  public static <T> void register(Class<T> type, Function<T, Wrapper> describe) {
-    BY_CLASS.put(type, it -> describe.apply(type.cast(it)));
+    /** Returns the description of this wrapper. */
+    protected abstract Wrapper describe();
+  }
+
+  /** The codec of the commands of a wrapper. */
+  public interface Format<C> extends Codec<C> {
+    /** Returns the {@link Wrapper#kind} whose commands this codec writes. */
+    String kind();
   }
 
   /** Returns the description of a state machine; empty if it is no wrapper of the library. */
   public static Optional<Wrapper> of(StateMachine<?, ?> machine) {
-    return Optional.ofNullable(BY_CLASS.get(machine.getClass())).map(it -> it.apply(machine));
+    return machine instanceof Described wrapper
+        ? Optional.of(wrapper.describe())
+        : Optional.empty();
   }
 }

@@ -101,7 +101,6 @@ class LayeringTest {
         io.github.multipaxos.architecture.breaking.register.SeesTheNode.class,
         io.github.multipaxos.architecture.breaking.register.SeesTheProtocol.class,
         io.github.multipaxos.architecture.breaking.session.SeesTheNode.class,
-        io.github.multipaxos.architecture.breaking.session.client.SeesTheProtocol.class,
       })
   void findsEachViolation(Class<?> breaking) {
     assertThat(violations(MainClasses.BROKEN, MainClasses.BREAKING))

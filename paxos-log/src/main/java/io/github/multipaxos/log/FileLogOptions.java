@@ -2,7 +2,7 @@ package io.github.multipaxos.log;
 
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 
 /**
  * The settings of a {@link FileLog}. Immutable; the {@code with…} methods return changed copies.

@@ -3,7 +3,7 @@ package io.github.multipaxos.cli;
 import io.github.multipaxos.cli.file.FileCommands;
 import io.github.multipaxos.cli.file.FileCommands.Failure;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.transport.netty.tls.ClientContexts;
+import io.github.multipaxos.transport.netty.credentials.ClientContexts;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.text.TerminalText;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.github.multipaxos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.multipaxos.text.OptionFiles;
+import io.github.multipaxos.operations.text.OptionFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

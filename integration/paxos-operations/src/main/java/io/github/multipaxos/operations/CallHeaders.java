@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.port.CallSource.Headers;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.client.port.CallSource.Headers;
+import io.github.multipaxos.text.parse.Values;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.operations.json.Json;
-import io.github.multipaxos.port.Problem;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.port.Budget;
-import io.github.multipaxos.port.Problem;
+import io.github.multipaxos.client.port.Budget;
+import io.github.multipaxos.client.port.Problem;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -4,7 +4,7 @@ import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.json.Json;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.github.multipaxos.operations;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.github.multipaxos.port.Budget;
+import io.github.multipaxos.client.port.Budget;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.DateFormatter;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.port.Problem;
+import io.github.multipaxos.client.port.Problem;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;

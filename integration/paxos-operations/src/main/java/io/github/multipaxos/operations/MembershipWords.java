@@ -3,7 +3,7 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -6,11 +6,11 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
+import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
-import io.github.multipaxos.port.PortCertificates;
 import io.github.multipaxos.spi.Traffic;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -137,7 +137,7 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   Optional<Double> serveCertificateSeconds() {
-    return PortCertificates.validity(node).map(left -> (double) left.toSeconds());
+    return Ports.of(node).certificateValidity().map(left -> (double) left.toSeconds());
   }
 
   /** Returns the tags that name a node, as keys and values in turn. */

@@ -6,14 +6,14 @@ import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.port.CallSource;
+import io.github.multipaxos.client.port.Ports;
+import io.github.multipaxos.client.port.Problem;
+import io.github.multipaxos.client.port.RowSource;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
-import io.github.multipaxos.port.CallSource;
-import io.github.multipaxos.port.PortCertificates;
-import io.github.multipaxos.port.Problem;
-import io.github.multipaxos.port.RowSource;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -34,12 +34,7 @@ final class NodeRoutes implements Routes {
     this.node = node;
     this.rates = new SlotRates(node.status().chosenSlot(), System.nanoTime());
     this.report =
-        new StatusReport(
-            history,
-            rates,
-            data.map(DataDirectory::new),
-            tables,
-            () -> PortCertificates.validity(node));
+        new StatusReport(history, rates, data.map(DataDirectory::new), tables, Ports.of(node));
   }
 
   NodeDetails details() {
@@ -145,7 +140,8 @@ final class NodeRoutes implements Routes {
 
   @Override
   public RowSource rows() {
-    return RowSource.of(node)
+    return Ports.of(node)
+        .rows()
         .orElseThrow(
             () ->
                 new IllegalStateException(
@@ -155,7 +151,7 @@ final class NodeRoutes implements Routes {
 
   @Override
   public CallSource calls() {
-    return CallSource.of(node).orElseThrow(() -> new CallRoutes.Refusal(whyNoCalls()));
+    return Ports.of(node).calls().orElseThrow(() -> new CallRoutes.Refusal(whyNoCalls()));
   }
 
   private Problem whyNoCalls() {

@@ -1,9 +1,9 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.client.port.CallSource;
+import io.github.multipaxos.client.port.CallSource.RequestType;
+import io.github.multipaxos.client.port.CallSource.Schemas;
 import io.github.multipaxos.operations.json.PlainJson;
-import io.github.multipaxos.port.CallSource;
-import io.github.multipaxos.port.CallSource.RequestType;
-import io.github.multipaxos.port.CallSource.Schemas;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;

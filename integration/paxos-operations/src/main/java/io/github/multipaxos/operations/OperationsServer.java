@@ -2,7 +2,7 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -124,7 +124,7 @@ public final class OperationsServer implements AutoCloseable {
    *     and also if the node's start throws
    */
   public static Runnable whileStarting(PaxosNode.Builder<?, ?> node, OperationsOptions options) {
-    StartingRoutes starting = new StartingRoutes(BuilderAccess.progressOf(node));
+    StartingRoutes starting = new StartingRoutes(NodeBuilder.of(node).progress());
     ImplicitServer.Opening opening =
         given ->
             start(

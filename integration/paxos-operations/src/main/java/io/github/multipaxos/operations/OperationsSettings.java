@@ -2,10 +2,10 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import io.github.multipaxos.text.unused.UnusedSettings;
+import io.github.multipaxos.transport.netty.credentials.RotatingContext;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
-import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

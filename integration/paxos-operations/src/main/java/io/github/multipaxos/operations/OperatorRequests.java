@@ -3,7 +3,7 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.operations.json.Json;
-import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.parse.TextFile;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

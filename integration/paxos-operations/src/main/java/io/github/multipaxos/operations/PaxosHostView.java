@@ -4,7 +4,7 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.host.warning.HostAccess;
+import io.github.multipaxos.host.run.HostHandle;
 import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.StartProgress;
@@ -63,17 +63,17 @@ record PaxosHostView(PaxosHost host) implements HostView {
 
   @Override
   public SortedMap<String, StartProgress> starts() {
-    return HostAccess.get().startsOf(host);
+    return HostHandle.of(host).starts();
   }
 
   @Override
   public void onStart(BiConsumer<String, Optional<StartProgress>> listener) {
-    HostAccess.get().onStart(host, listener);
+    HostHandle.of(host).onStart(listener);
   }
 
   @Override
   public boolean isHeld() {
-    return HostAccess.get().isHeld(host);
+    return HostHandle.of(host).isHeld();
   }
 
   @Override
@@ -88,8 +88,8 @@ record PaxosHostView(PaxosHost host) implements HostView {
 
   @Override
   public Obstacle obstacleOf(String group) {
-    return HostAccess.get()
-        .obstacleOf(host, group)
+    return HostHandle.of(host)
+        .obstacleOf(group)
         .map(it -> it.kind() == HostWarning.Kind.FOUNDING ? Obstacle.UNFOUNDED : Obstacle.OTHER)
         .orElse(Obstacle.NONE);
   }

@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.client.port.CallSource.RequestType;
 import io.github.multipaxos.operations.json.PlainJson;
-import io.github.multipaxos.port.CallSource.RequestType;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

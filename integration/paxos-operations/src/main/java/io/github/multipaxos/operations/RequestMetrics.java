@@ -1,9 +1,9 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.timing.RequestOutcome;
-import io.github.multipaxos.timing.RequestTimes;
-import io.github.multipaxos.timing.RequestType;
-import io.github.multipaxos.timing.RequestType.Tally;
+import io.github.multipaxos.client.timing.RequestOutcome;
+import io.github.multipaxos.client.timing.RequestTimes;
+import io.github.multipaxos.client.timing.RequestType;
+import io.github.multipaxos.client.timing.RequestType.Tally;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Meter;

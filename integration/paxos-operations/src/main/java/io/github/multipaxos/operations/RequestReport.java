@@ -2,12 +2,10 @@ package io.github.multipaxos.operations;
 
 import static io.github.multipaxos.operations.StateReport.number;
 
-import io.github.multipaxos.StateStatistics;
+import io.github.multipaxos.client.timing.RequestTimes;
+import io.github.multipaxos.client.timing.RequestType;
+import io.github.multipaxos.client.timing.RequestType.Times;
 import io.github.multipaxos.operations.text.TerminalText;
-import io.github.multipaxos.timing.RequestTimes;
-import io.github.multipaxos.timing.RequestType;
-import io.github.multipaxos.timing.RequestType.Times;
-import io.github.multipaxos.timing.StatisticsAccess;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -39,8 +37,7 @@ final class RequestReport {
 
   private final List<Row> rows = new ArrayList<>();
 
-  RequestReport(StateStatistics statistics) {
-    RequestTimes all = StatisticsAccess.requestsOf(statistics);
+  RequestReport(RequestTimes all) {
     Map<String, List<Row>> byThread = new LinkedHashMap<>();
     for (RequestType type : all.types()) {
       Times recent = all.recent(type);

@@ -1,8 +1,8 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.client.port.RowSource.Page;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.json.PlainJson;
-import io.github.multipaxos.port.RowSource.Page;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.client.port.RowRequest;
+import io.github.multipaxos.client.port.RowRequest.Action;
+import io.github.multipaxos.client.port.RowRequest.Format;
 import io.github.multipaxos.operations.json.TypedJson;
-import io.github.multipaxos.port.RowRequest;
-import io.github.multipaxos.port.RowRequest.Action;
-import io.github.multipaxos.port.RowRequest.Format;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -1,14 +1,14 @@
 package io.github.multipaxos.operations;
 
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.port.RowRequest;
+import io.github.multipaxos.client.port.RowRequest.Action;
+import io.github.multipaxos.client.port.RowRequest.Format;
+import io.github.multipaxos.client.port.RowSource;
+import io.github.multipaxos.client.port.RowSource.Page;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.json.PlainJson;
-import io.github.multipaxos.port.RowRequest;
-import io.github.multipaxos.port.RowRequest.Action;
-import io.github.multipaxos.port.RowRequest.Format;
-import io.github.multipaxos.port.RowSource;
-import io.github.multipaxos.port.RowSource.Page;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

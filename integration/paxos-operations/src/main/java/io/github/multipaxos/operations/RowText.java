@@ -1,8 +1,8 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.client.port.RowSource.Page;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.text.TerminalText;
-import io.github.multipaxos.port.RowSource.Page;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

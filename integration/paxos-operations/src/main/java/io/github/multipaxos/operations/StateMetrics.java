@@ -5,7 +5,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.StateStatistics.Failures;
 import io.github.multipaxos.StateStatistics.TableSize;
-import io.github.multipaxos.timing.StatisticsAccess;
+import io.github.multipaxos.client.port.Ports;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -90,7 +90,7 @@ final class StateMetrics {
           .filter(MigrationProgress::isDeclared)
           .forEach(it -> addMigration(it.table(), it.version()));
       now.failures().forEach(it -> addFailures(it.command(), it.exception()));
-      requests.addMissing(StatisticsAccess.requestsOf(now));
+      requests.addMissing(Ports.of(node).times());
     }
     return now;
   }

@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.StateStatistics.Failures;
 import io.github.multipaxos.StateStatistics.TableSize;
+import io.github.multipaxos.client.timing.RequestTimes;
 import io.github.multipaxos.operations.text.TerminalText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ final class StateReport {
 
   private StateReport() {}
 
-  static Map<String, Object> json(StateStatistics state) {
+  static Map<String, Object> json(StateStatistics state, RequestTimes times) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("snapshotBytes", state.snapshotBytes());
     json.put("store", state.store());
@@ -23,7 +24,7 @@ final class StateReport {
     json.put("tables", state.tables().stream().map(StateReport::json).toList());
     json.put("indexes", state.indexes().stream().map(StateReport::json).toList());
     json.put("failures", state.failures().stream().map(StateReport::json).toList());
-    json.put("requests", new RequestReport(state).json());
+    json.put("requests", new RequestReport(times).json());
     return json;
   }
 
@@ -44,7 +45,7 @@ final class StateReport {
   }
 
   /** Leaves out the parts that are empty. */
-  static String text(StateStatistics state) {
+  static String text(StateStatistics state, RequestTimes times) {
     long snapshot = state.snapshotBytes();
     return (snapshot == 0 ? "" : "newest snapshot: " + number(snapshot) + " bytes\n")
         + store(state)
@@ -55,7 +56,7 @@ final class StateReport {
             state.failures().stream()
                 .map(it -> List.of(it.command(), it.exception(), number(it.count())))
                 .toList())
-        + new RequestReport(state).text();
+        + new RequestReport(times).text();
   }
 
   private static String store(StateStatistics state) {

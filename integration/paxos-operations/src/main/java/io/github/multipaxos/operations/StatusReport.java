@@ -6,6 +6,7 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.SkippedCommand;
+import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the status of a node as JSON, for the status page and for scripts. */
@@ -28,15 +28,15 @@ final class StatusReport {
   private final Optional<DataDirectory> disk;
 
   private final StatusTables tables;
-  private final Supplier<Optional<Duration>> serveCertificate;
+  private final Ports ports;
 
   StatusReport(
       EventHistory history,
       SlotRates rates,
       Optional<DataDirectory> disk,
       StatusTables tables,
-      Supplier<Optional<Duration>> serveCertificate) {
-    this.serveCertificate = serveCertificate;
+      Ports ports) {
+    this.ports = ports;
     this.tables = tables;
 
     this.history = history;
@@ -47,9 +47,7 @@ final class StatusReport {
   /** Returns the text for terminals. */
   String text(NodeDetails details, Audience audience) {
     StringBuilder text =
-        new StringBuilder(
-            StatusText.of(
-                details, serveCertificate.get(), history.newestFirst(audience), audience));
+        new StringBuilder(StatusText.of(details, ports, history.newestFirst(audience), audience));
     tables.read(audience).forEach(it -> text.append('\n').append(it.text()));
     return text.toString();
   }
@@ -87,14 +85,14 @@ final class StatusReport {
     status
         .certificateValidity()
         .ifPresent(it -> report.put("certificateValidSeconds", it.toSeconds()));
-    serveCertificate
-        .get()
+    ports
+        .certificateValidity()
         .ifPresent(it -> report.put("serveCertificateValidSeconds", it.toSeconds()));
     if (!details.skippedCommands().isEmpty()) {
       report.put(
           "skipped", details.skippedCommands().stream().map(it -> skipped(it, audience)).toList());
     }
-    report.put("state", StateReport.json(details.statistics()));
+    report.put("state", StateReport.json(details.statistics(), ports.times()));
     if (!details.statistics().migrations().isEmpty()) {
       report.put("migrations", new MigrationReport(details).json());
     }

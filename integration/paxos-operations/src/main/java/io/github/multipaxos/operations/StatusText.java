@@ -5,6 +5,7 @@ import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
+import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import java.time.Duration;
@@ -28,7 +29,7 @@ final class StatusText {
 
   static String of(
       NodeDetails details,
-      Optional<Duration> serveCertificate,
+      Ports ports,
       List<EventHistory.TimedEvent> newestFirst,
       Audience audience) {
     NodeStatus status = details.status();
@@ -101,9 +102,10 @@ final class StatusText {
                     it.id(),
                     audience.quote(it.description())));
     status.certificateValidity().ifPresent(it -> add(text, "certificate: %s\n", validity(it)));
-    serveCertificate.ifPresent(
-        it -> add(text, "certificate of the client port: %s\n", validity(it)));
-    text.append(StateReport.text(details.statistics()));
+    ports
+        .certificateValidity()
+        .ifPresent(it -> add(text, "certificate of the client port: %s\n", validity(it)));
+    text.append(StateReport.text(details.statistics(), ports.times()));
     text.append(new MigrationReport(details).text());
     text.append(newestFirst.isEmpty() ? "" : "\nlast events (UTC):\n");
     for (EventHistory.TimedEvent event : newestFirst.stream().limit(EVENTS).toList()) {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.client.port.CallSource;
+import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.operations.json.PlainJson;
-import io.github.multipaxos.port.CallSource;
-import io.github.multipaxos.port.RowSource;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.request.Command;
@@ -118,8 +118,8 @@ class LargeAnswersTest {
                 new Class<?>[] {Routes.class},
                 (proxy, method, arguments) ->
                     switch (method.getName()) {
-                      case "calls" -> CallSource.of(replica.node()).orElseThrow();
-                      case "rows" -> RowSource.of(replica.node()).orElseThrow();
+                      case "calls" -> Ports.of(replica.node()).calls().orElseThrow();
+                      case "rows" -> Ports.of(replica.node()).rows().orElseThrow();
                       default -> false;
                     });
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -225,7 +225,7 @@ class LargeAnswersTest {
 
   @Test
   void chargesTheResultOfACommandBeforeItWaitsForAThread() {
-    var write = CallSource.of(replica.node()).orElseThrow().requests().get("Write");
+    var write = Ports.of(replica.node()).calls().orElseThrow().requests().get("Write");
     var headers = new CallSource.Headers(null, Duration.ZERO, null, null);
     CompletableFuture<Integer> charged = new CompletableFuture<>();
 
@@ -243,7 +243,7 @@ class LargeAnswersTest {
 
   /** Converts the result on this thread, without a context class loader. */
   private CompletableFuture<String> collect(Runnable onRead, Function<Object, String> json) {
-    var collect = CallSource.of(replica.node()).orElseThrow().requests().get("Collect");
+    var collect = Ports.of(replica.node()).calls().orElseThrow().requests().get("Collect");
     var headers = new CallSource.Headers(null, Duration.ZERO, null, null);
     CompletableFuture<Runnable> conversion = new CompletableFuture<>();
     var result = collect.call(Map.of(), headers, bytes -> {}, conversion::complete, json);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
@@ -103,7 +104,7 @@ class MachineMetricsTest {
       NodeMetrics.bind(node, registry);
 
       assertThat(value("paxos.certificate.valid")).isEqualTo(Duration.ofDays(9).toSeconds());
-      assertThat(StatusText.of(node.details(), Optional.empty(), List.of(), Audience.OPERATOR))
+      assertThat(StatusText.of(node.details(), Ports.of(node), List.of(), Audience.OPERATOR))
           .contains("expires in 9 days");
     }
   }

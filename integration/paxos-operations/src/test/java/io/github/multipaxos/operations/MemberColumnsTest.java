@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The ids of a fleet grow with each replacement. */
@@ -24,7 +24,7 @@ class MemberColumnsTest {
 
       assertThat(
               List.of(
-                  StatusText.of(details, Optional.empty(), List.of(), Audience.OPERATOR),
+                  StatusText.of(details, Ports.of(node), List.of(), Audience.OPERATOR),
                   MembersText.of(details)))
           .allSatisfy(
               it ->

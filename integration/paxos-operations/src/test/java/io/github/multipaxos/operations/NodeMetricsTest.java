@@ -10,6 +10,7 @@ import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
@@ -23,7 +24,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -219,7 +219,7 @@ class NodeMetricsTest {
       String text =
           StatusText.of(
               cluster.node(1).details().withWarnings(warnings),
-              Optional.empty(),
+              Ports.of(cluster.node(1)),
               List.of(),
               Audience.OPERATOR);
 

@@ -2,11 +2,9 @@ package io.github.multipaxos.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.StateStatistics;
-import io.github.multipaxos.timing.RequestOutcome;
-import io.github.multipaxos.timing.RequestTimes;
-import io.github.multipaxos.timing.RequestType;
-import io.github.multipaxos.timing.StatisticsAccess;
+import io.github.multipaxos.client.timing.RequestOutcome;
+import io.github.multipaxos.client.timing.RequestTimes;
+import io.github.multipaxos.client.timing.RequestType;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -14,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RequestReportTest {
 
   /** Has twelve types of 100 requests that take 1 to 12 ms, one of 20 ms, and an unused type. */
-  static StateStatistics statistics() {
+  static RequestTimes times() {
     AtomicLong nanos = new AtomicLong();
     RequestTimes times = new RequestTimes();
     times.attach("shop", nanos::get, Duration.ZERO);
@@ -27,12 +25,12 @@ class RequestReportTest {
       times.apply().endCommand(taken);
     }
     times.applied("Unused");
-    return StatisticsAccess.withRequests(StateStatistics.empty(), times);
+    return times;
   }
 
   @Test
   void listsTheTenBusiestTypesAndThatOfTheLongestRequest() {
-    RequestReport report = new RequestReport(statistics());
+    RequestReport report = new RequestReport(times());
 
     assertThat(report.json())
         .extracting(it -> it.get("type"))

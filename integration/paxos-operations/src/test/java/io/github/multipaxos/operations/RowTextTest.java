@@ -2,7 +2,7 @@ package io.github.multipaxos.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.port.RowSource.Page;
+import io.github.multipaxos.client.port.RowSource.Page;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.node.base.StartProgress;
-import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +44,7 @@ class StartingRoutesTest {
     OperationsOptions options = OperationsOptions.onPort(Loopback.freePort());
     Runnable close = OperationsServer.whileStarting(node, options);
     try {
-      BuilderAccess.progressOf(node).begin("shop", 3);
+      NodeBuilder.of(node).progress().begin("shop", 3);
       URI page = URI.create("http://127.0.0.1:" + options.listen().getPort() + "/metrics");
       try (InputStream in = page.toURL().openStream()) {
         assertThat(new String(in.readAllBytes(), UTF_8).lines())

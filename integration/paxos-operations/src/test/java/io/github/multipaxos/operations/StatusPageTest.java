@@ -81,9 +81,15 @@ class StatusPageTest {
         Browser browser = Browser.start(profile)) {
       var old = MigrationProgress.of(1, "old", 5, 0).withFinishedSlot(1).withDeclared(false);
       var next = MigrationProgress.of(2, "<b>jobs</b>", 0, 2000);
-      StateStatistics state = RequestReportTest.statistics().withMigrations(List.of(old, next));
+      StateStatistics state = StateStatistics.empty().withMigrations(List.of(old, next));
       var migrations = new MigrationReport(cluster.node(1).details().withStatistics(state)).json();
-      String status = Json.of(Map.of("state", StateReport.json(state), "migrations", migrations));
+      String status =
+          Json.of(
+              Map.of(
+                  "state",
+                  StateReport.json(state, RequestReportTest.times()),
+                  "migrations",
+                  migrations));
       browser.open(server.page(), 1280, 812, true);
       awaitText(browser, "verdict", "Ready");
 

@@ -6,7 +6,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.jvm.NameCache;
-import io.github.multipaxos.text.OptionFiles;
+import io.github.multipaxos.operations.text.OptionFiles;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;

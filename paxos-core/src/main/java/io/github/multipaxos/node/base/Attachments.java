@@ -2,6 +2,7 @@ package io.github.multipaxos.node.base;
 
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.TableLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +73,6 @@ public record Attachments<C>(
       List<Feed<?>> feeds,
       @Nullable DiskState store,
       List<CommandName> skipped) {
-    this(wakeUps, feeds, store, skipped, null, TableLimits.DEFAULT, new StartProgress(() -> 0));
+    this(wakeUps, feeds, store, skipped, null, TableLimits.defaults(), new StartProgress(() -> 0));
   }
 }

@@ -19,8 +19,7 @@ import io.github.multipaxos.protocol.step.UpgradeTerms;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.wrapper.DiskTables;
-import io.github.multipaxos.wrapper.MigrationState;
-import io.github.multipaxos.wrapper.Parts;
+import io.github.multipaxos.wrapper.MachineParts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -187,7 +186,8 @@ public record NodeSettings<C, R>(
   /** Returns why this node is too old for a cluster that uses these versions, if it is. */
   public Optional<String> whyTooOld(Versions used) {
     boolean mayLackMigration =
-        levels.newest() >= used.level() && part(MigrationState.class).isPresent();
+        levels.newest() >= used.level()
+            && tables().map(MachineParts.Tables::migrations).isPresent();
     String advice =
         ". If this release has deleted a migration, override oldestCommandVersion(), and return the"
             + " version of that migration";
@@ -336,13 +336,18 @@ public record NodeSettings<C, R>(
     return "paxos-" + cluster + "-" + self + "-" + threadRole;
   }
 
-  /** Returns a {@linkplain Parts part} of the state machine, if it has that part. */
-  public <T> Optional<T> part(Class<T> type) {
-    return Parts.inside(machine, type);
+  /** Returns the parts of the state machine. */
+  public MachineParts parts() {
+    return MachineParts.inside(machine);
+  }
+
+  /** Returns the parts of the state machine's tables, if it has any. */
+  public Optional<MachineParts.Tables> tables() {
+    return Optional.ofNullable(parts().tables());
   }
 
   /** Returns the tables if they are on disk, which is settled once the log is open. */
   public Optional<DiskTables> diskTables() {
-    return part(DiskTables.Place.class).map(DiskTables.Place::disk);
+    return tables().map(MachineParts.Tables::place).map(DiskTables.Place::disk);
   }
 }

@@ -64,11 +64,6 @@ public final class Tenancy<N> {
     this.guest = guest;
   }
 
-  /** Makes a {@code PaxosNode.Builder}, which this layer does not know, start its node here. */
-  public void assignTo(Object builder) {
-    BuilderAccess.get().place(builder, this);
-  }
-
   /** Starts the node, and tells the guest. */
   public <T extends N> T start(Start<T> start) throws IOException {
     String before = LogContext.enter(group);

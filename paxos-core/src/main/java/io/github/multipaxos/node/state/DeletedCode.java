@@ -7,6 +7,7 @@ import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.names.ReleaseNames;
 import io.github.multipaxos.protocol.step.LevelRules;
+import io.github.multipaxos.wrapper.MachineParts;
 import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.MigrationState;
 import java.util.Collection;
@@ -59,7 +60,7 @@ public final class DeletedCode {
     this.self = settings.self();
     this.oldest = settings.oldestCommandVersion();
     this.newest = settings.supported().commands();
-    this.tables = settings.part(MigrationState.class).orElse(null);
+    this.tables = settings.tables().map(MachineParts.Tables::migrations).orElse(null);
   }
 
   /** Returns why this release has stopped, if this class has stopped it. */

@@ -5,9 +5,10 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
-import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.wrapper.Capacity;
+import io.github.multipaxos.wrapper.MachineParts;
+import io.github.multipaxos.wrapper.TableLimits;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -53,7 +54,7 @@ public final class Fullness implements Capacity {
   Fullness(NodeSettings<?, ?> settings, UserCode userCode) {
     this.settings = settings;
     this.userCode = userCode;
-    this.tables = settings.part(Gauge.class).orElse(null);
+    this.tables = settings.tables().map(MachineParts.Tables::gauge).orElse(null);
     this.maxBytes = settings.attachments().tables().maxBytes();
     if (tables != null && maxBytes == TableLimits.BY_HEAP && settings.diskTables().isEmpty()) {
       tables.takeBlindSpot().ifPresent(Fullness::warnOfBlindSpot);

@@ -3,7 +3,6 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.wrapper.Wrapper;
-import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -25,13 +24,6 @@ public record MachineKind(String words) {
 
   private static final String PLAIN = "plain";
 
-  /** The codecs of the wrappers, by name because the node depends on none of them. */
-  private static final Map<String, String> WORD_OF_CODEC =
-      Map.of(
-          "io.github.multipaxos.session.SessionCodec", "sessions",
-          "io.github.multipaxos.session.SessionRequest", "owning-sessions",
-          "io.github.multipaxos.commit.participant.ParticipantCommand", "participant");
-
   /** Returns the kind with which a node is started. */
   @SuppressWarnings("ReferenceEquality") // a wrapper returns another object
   public static MachineKind of(NodeSettings<?, ?> node) {
@@ -48,8 +40,8 @@ public record MachineKind(String words) {
       words.append(PLAIN);
     }
     // A codec of another kind reveals a wrapper that does not override innermost(), or a converter.
-    String codec = node.codec().getClass().getNestHost().getName();
-    boolean hasItsCodec = words.indexOf(WORD_OF_CODEC.getOrDefault(codec, PLAIN)) == 0;
+    String codec = node.codec() instanceof Wrapper.Format<?> format ? format.kind() : PLAIN;
+    boolean hasItsCodec = words.indexOf(codec) == 0;
     return hasItsCodec ? new MachineKind(words.toString()) : UNKNOWN;
   }
 

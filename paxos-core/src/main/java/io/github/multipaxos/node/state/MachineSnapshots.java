@@ -36,7 +36,7 @@ public final class MachineSnapshots {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private final NodeId self;
-  private final StateMachine<?, ?> machine;
+  private final WatchedMachine<?, ?> machine;
   private final @Nullable Sampler sampler;
   private final int digestVersion;
   private final boolean hasStore;
@@ -59,7 +59,7 @@ public final class MachineSnapshots {
     }
   }
 
-  MachineSnapshots(NodeSettings<?, ?> settings, StateMachine<?, ?> machine, boolean hasStore) {
+  MachineSnapshots(NodeSettings<?, ?> settings, WatchedMachine<?, ?> machine, boolean hasStore) {
     this.settings = settings;
     this.self = settings.self();
     this.machine = machine;

@@ -5,6 +5,7 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.protocol.step.Effects.ReadBack;
 import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.spi.LocalFacts;
+import io.github.multipaxos.wrapper.MachineParts;
 import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.MigrationState;
 import java.nio.ByteBuffer;
@@ -36,7 +37,7 @@ public final class Milestones {
   private List<Long> slots = List.of();
 
   Milestones(NodeSettings<?, ?> settings) {
-    this.tables = settings.part(MigrationState.class).orElse(null);
+    this.tables = settings.tables().map(MachineParts.Tables::migrations).orElse(null);
     this.isWitness = settings.isWitness();
   }
 

@@ -10,7 +10,7 @@ import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.state.skip.BadCommands;
 import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.wrapper.Calls;
-import io.github.multipaxos.wrapper.QueryPool;
+import io.github.multipaxos.wrapper.TableLimits;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +40,6 @@ record NodeCalls(
   }
 
   @Override
-  public long stackBytes() {
-    return settings.attachments().tables().stackBytes();
-  }
-
-  @Override
   public void onLargeStack(Runnable task) {
     // The trial of a command runs inside a query.
     Activity activity =
@@ -54,7 +49,8 @@ record NodeCalls(
           takeOver(activity);
           task.run();
         };
-    LargeStack.runToEnd(new NodeThread(settings, "stack", HostedWork.inherit(moved), stackBytes()));
+    LargeStack.runToEnd(
+        new NodeThread(settings, "stack", HostedWork.inherit(moved), limits().stackBytes()));
     takeOver(activity);
   }
 
@@ -96,7 +92,7 @@ record NodeCalls(
   }
 
   @Override
-  public QueryPool queries() {
-    return settings.attachments().tables().queries();
+  public TableLimits limits() {
+    return settings.attachments().tables();
   }
 }

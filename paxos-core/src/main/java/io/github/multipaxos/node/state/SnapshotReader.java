@@ -1,6 +1,5 @@
 package io.github.multipaxos.node.state;
 
-import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.node.base.Activity;
@@ -31,7 +30,7 @@ final class SnapshotReader {
   private final NodeSettings<?, ?> settings;
   private final boolean isWitness;
   private final boolean isWrapped;
-  private final StateMachine<?, ?> machine;
+  private final WatchedMachine<?, ?> machine;
   private final MachineSnapshots snapshots;
   private final RecordedKind kind;
   private final DeletedCode deleted;
@@ -41,7 +40,7 @@ final class SnapshotReader {
 
   SnapshotReader(
       NodeSettings<?, ?> settings,
-      StateMachine<?, ?> machine,
+      WatchedMachine<?, ?> machine,
       MachineSnapshots snapshots,
       Guards<?> guards,
       Activity activity,
@@ -79,7 +78,7 @@ final class SnapshotReader {
       if (store != null) {
         store.requireNothingBeyond(from);
       }
-      StartedMachines.touch(machine);
+      StartedMachines.touch(machine.innermost());
       long left = snapshot.manifest().isEmpty() ? Math.max(0, bytes - counted.bytes()) : 0;
       if (store == null) {
         restoreMachine(from, data, left, () -> false);
@@ -128,7 +127,7 @@ final class SnapshotReader {
   /** Has the state machine read its part, and closes the stream. */
   void finish(Begun begun, BooleanSupplier isCancelled) throws StateMachineFailure {
     try (InputStream rest = begun.rest()) {
-      StartedMachines.touch(machine);
+      StartedMachines.touch(machine.innermost());
       restoreMachine(begun.header(), rest, begun.bytes(), isCancelled);
     } catch (Throwable e) {
       throw failure(e);

@@ -1,6 +1,5 @@
 package io.github.multipaxos.node.state;
 
-import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.node.base.Activity;
@@ -13,12 +12,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps the application's state machine, and reports each call to {@link UserCode}.
+ * Reports each call of the application's state machine to {@link UserCode}.
  *
  * @param <C> the command type
  * @param <R> the result type
  */
-final class WatchedMachine<C, R> implements StateMachine<C, R> {
+final class WatchedMachine<C, R> {
 
   private final StateMachine<C, R> machine;
   private final UserCode userCode;
@@ -38,24 +37,21 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
     userCode.clean(before);
   }
 
-  /** Spells out {@link #enter} and {@link #leave}, which the JIT compiler may not inline. */
-  @Override
-  public R apply(C command, Moment at) {
-    Thread thread = Thread.currentThread();
+  /** Reports that a command begins, and returns the argument for {@link #endCommand}. */
+  @Nullable ClassLoader beginCommand() {
     userCode.stateMachine().begin();
-    @Nullable ClassLoader before = thread.getContextClassLoader();
-    try {
-      return machine.apply(command, at);
-    } finally {
-      userCode.stateMachine().end();
-      if (thread.isInterrupted() || thread.getContextClassLoader() != before) {
-        userCode.clean(before); // finding out whose thread this is costs more than the check
-      }
+    return Thread.currentThread().getContextClassLoader();
+  }
+
+  void endCommand(@Nullable ClassLoader before) {
+    Thread thread = Thread.currentThread();
+    userCode.stateMachine().end();
+    if (thread.isInterrupted() || thread.getContextClassLoader() != before) {
+      userCode.clean(before); // finding out whose thread this is costs more than the check
     }
   }
 
-  @Override
-  public long digest() {
+  long digest() {
     return watched(machine::digest);
   }
 
@@ -69,14 +65,12 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
     }
   }
 
-  @Override
-  public int newestCommandVersion() {
+  int newestCommandVersion() {
     return machine.newestCommandVersion();
   }
 
   /** Captures the state. The snapshot is written later, on another thread. */
-  @Override
-  public Snapshot snapshot() {
+  Snapshot snapshot() {
     @Nullable ClassLoader before = enter();
     try {
       Snapshot snapshot = machine.snapshot();
@@ -137,8 +131,7 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
     }
   }
 
-  @Override
-  public void restore(InputStream in) throws IOException {
+  void restore(InputStream in) throws IOException {
     @Nullable ClassLoader before = enter();
     try {
       machine.restore(in);
@@ -147,8 +140,7 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
     }
   }
 
-  @Override
-  public StateMachine<?, ?> innermost() {
+  StateMachine<?, ?> innermost() {
     return machine.innermost();
   }
 }

@@ -4,10 +4,11 @@ import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.TableFiles;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.NodeSettings;
-import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.node.state.Fullness;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.wrapper.DiskTables;
+import io.github.multipaxos.wrapper.MachineParts;
+import io.github.multipaxos.wrapper.TableLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ public final class TableUpkeep {
   public static void open(NodeSettings<?, ?> settings) throws IOException {
     Path home = homeOf(settings);
     TableLimits limits = settings.attachments().tables();
-    DiskTables.Place tables = settings.part(DiskTables.Place.class).orElse(null);
+    DiskTables.Place tables = settings.tables().map(MachineParts.Tables::place).orElse(null);
     if (home != null) {
       TableFiles.delete(home);
     }

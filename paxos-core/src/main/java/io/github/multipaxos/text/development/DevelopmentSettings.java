@@ -1,7 +1,7 @@
 package io.github.multipaxos.text.development;
 
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.net.InetSocketAddress;
 
 /** Reads the setting {@code development} for nodes, hosts and the starter (rule RL12). */

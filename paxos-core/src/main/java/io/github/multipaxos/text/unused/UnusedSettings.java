@@ -2,10 +2,7 @@ package io.github.multipaxos.text.unused;
 
 import io.github.multipaxos.text.Settings;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -23,10 +20,6 @@ public final class UnusedSettings {
 
   private static final String OF_LOG = "data|segment-bytes|block-bytes|durability|unwritten-bytes";
   private static final String OF_CLIENT_PORT = "serve\\.(?!trusted-network).*";
-
-  /** A client port starts after its node, so it is checked against the settings of that node. */
-  private static final Map<Object, Settings> BY_NODE =
-      Collections.synchronizedMap(new WeakHashMap<>());
 
   private UnusedSettings() {}
 
@@ -97,23 +90,14 @@ public final class UnusedSettings {
     }
   }
 
-  /** Notes the settings of a node, or of its host, for {@link #ofClientPort}. */
-  public static void note(Object node, Settings settings) {
-    BY_NODE.put(node, settings);
-  }
-
   /** Checks the settings of a node whose client port is about to open. */
-  public static void ofClientPort(Object node, boolean hasPassword) {
-    Settings settings = BY_NODE.get(node);
-    if (settings != null) {
-      settings
-          .unread()
-          .refuse(
-              key ->
-                  key.matches(OF_CLIENT_PORT) || (!hasPassword && isPasswordOfPort(settings, key)),
-              "has no effect, because the port for clients has not read it; remove it, or call"
-                  + " settings(…) of the ClientServer's builder");
-    }
+  public static void ofClientPort(Settings settings, boolean hasPassword) {
+    settings
+        .unread()
+        .refuse(
+            key -> key.matches(OF_CLIENT_PORT) || (!hasPassword && isPasswordOfPort(settings, key)),
+            "has no effect, because the port for clients has not read it; remove it, or call"
+                + " settings(…) of the ClientServer's builder");
   }
 
   private static boolean isPasswordOfPort(Settings settings, String key) {

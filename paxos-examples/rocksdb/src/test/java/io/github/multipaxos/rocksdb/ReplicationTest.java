@@ -14,10 +14,10 @@ import io.github.multipaxos.cli.file.FileCommands;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.session.SessionReply;
-import io.github.multipaxos.session.client.Session;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.io.InputStream;
@@ -204,23 +204,32 @@ class ReplicationTest {
   @Test
   void aSessionRemembersItsResultsAcrossARestart() throws IOException {
     var before = startWithSessions();
-    var session = Session.open(before.node(), Duration.ofMinutes(10), PATIENCE).join();
+    var opened = before.node().propose(new SessionCommand.Open<>(600_000), PATIENCE).join();
+    SessionId session = ((SessionReply.Opened<Long>) opened).session();
+    AtomicLong sequence = new AtomicLong();
     for (int round = 1; round <= 27; round++) {
-      times(37, () -> session.exec(INCREMENT));
+      for (int i = 0; i < 37; i++) {
+        increment(before, session, sequence.incrementAndGet());
+      }
       if (round == 15) {
         before.node().snapshot().join();
       }
     }
-    long sequence = session.nextSequence();
-    assertThat(session.exec(INCREMENT).join()).isEqualTo(1000);
+    assertThat(increment(before, session, sequence.incrementAndGet())).isEqualTo(1000);
     before.close();
 
     var after = startWithSessions();
-    Session<Command, Long> resumed =
-        Session.resume(after.node()::propose, session.id(), sequence, PATIENCE);
 
-    assertThat(resumed.exec(INCREMENT).join()).isEqualTo(1000);
+    assertThat(increment(after, session, sequence.get())).isEqualTo(1000);
     assertThat(after.count()).isEqualTo(1000);
+  }
+
+  private static long increment(
+      Replica<SessionCommand<Command>, SessionReply<Long>> replica,
+      SessionId session,
+      long sequence) {
+    var exec = new SessionCommand.Exec<>(session, sequence, sequence - 1, INCREMENT);
+    return ((SessionReply.Applied<Long>) replica.node().propose(exec, PATIENCE).join()).result();
   }
 
   /** A command names a timer on the heap, which increments the counter on disk after a day. */

@@ -9,6 +9,7 @@ import io.github.multipaxos.cli.file.FileCommands;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.seats.Change.Job;
 import io.github.multipaxos.seats.Change.Seat;
 import io.github.multipaxos.seats.Change.Status;
@@ -130,18 +131,19 @@ class MoveToTablesTest {
     }
   }
 
-  private <S, C, R> Replica<S, C, R> start(RecordMachine<S, C, R> machine, int id, String cluster)
+  private <S, C, R> Replica<S, C, R> start(ReplicaMachine<S, C, R> machine, int id, String cluster)
       throws IOException {
-    return Replica.start(
-        machine,
-        node ->
-            ClusterFixture.alone(node)
-                .self(id)
-                .members(id + "=127.0.0.1:1")
-                .cluster(cluster)
-                .existing()
-                .log(FileLog.in(data))
-                .wallClock(now::get));
+    return Replica.builder(machine)
+        .node(
+            node ->
+                ClusterFixture.alone(node)
+                    .self(id)
+                    .members(id + "=127.0.0.1:1")
+                    .cluster(cluster)
+                    .existing()
+                    .log(FileLog.in(data))
+                    .wallClock(now::get))
+        .start();
   }
 
   static void unpack(Path archive, Path data) throws IOException {

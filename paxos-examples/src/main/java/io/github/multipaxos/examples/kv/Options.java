@@ -7,7 +7,7 @@ import io.github.multipaxos.examples.kv.resp.Password;
 import io.github.multipaxos.server.Flag;
 import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.net.InetSocketAddress;
 import java.util.List;

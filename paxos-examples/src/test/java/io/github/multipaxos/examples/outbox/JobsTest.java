@@ -53,7 +53,7 @@ class JobsTest {
 
   @Test
   void onlyAMemberCanRemoveRowsOfTheOutbox() throws IOException {
-    try (var replica = Replica.start(jobs, node -> ClusterFixture.alone(node));
+    try (var replica = Replica.builder(jobs).node(node -> ClusterFixture.alone(node)).start();
         var server = ClientServer.builder(replica.endpoint()).port(0).start();
         var remote =
             RemoteClient.builder(new Jobs().service())

@@ -1,7 +1,7 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import io.github.multipaxos.transport.netty.loop.AllocatorEvents;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,10 +1,9 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.text.Secret;
-import io.github.multipaxos.transport.netty.tls.CertificateNames;
+import io.github.multipaxos.transport.netty.credentials.CertificateNames;
 import io.github.multipaxos.transport.netty.tls.ClaimedNode;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
-import io.github.multipaxos.transport.netty.tls.PemFiles;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -17,6 +16,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts the connections between members with TLS 1.3, and authenticates both ends by their
@@ -58,24 +58,28 @@ import javax.net.ssl.TrustManager;
  * <p>The members replace each open connection once, in the last third of the certificate's
  * lifetime, without losing a message. Neither the expiry of a certificate nor the removal of a CA
  * closes an open connection.
- *
- * @param files the certificate, its private key, and the trusted CA certificates; empty paths if
- *     the application supplies a context
- * @param names decides whether a certificate belongs to the node that a peer claims to be. Called
- *     by the event loop, so it must not block. It also carries a password or a context, so change
- *     it only with {@link #withNames}
- * @param reload how often the files are reloaded
  */
-public record Tls(
-    PemFiles files, BiPredicate<X509Certificate, ClaimedNode> names, Duration reload) {
+public final class Tls {
 
   private static final Duration RELOAD = Duration.ofSeconds(10);
 
-  /** Checks that the reload interval is at least a millisecond. */
-  public Tls {
-    if (reload.toMillis() < 1) {
-      throw new IllegalArgumentException("reload must be at least a millisecond, was " + reload);
-    }
+  private final @Nullable KeyFiles files;
+  private final @Nullable Supplier<SSLContext> context;
+  private final BiPredicate<X509Certificate, ClaimedNode> names;
+  private final Duration reload;
+  private final InstantSource clock;
+
+  private Tls(
+      @Nullable KeyFiles files,
+      @Nullable Supplier<SSLContext> context,
+      BiPredicate<X509Certificate, ClaimedNode> names,
+      Duration reload,
+      InstantSource clock) {
+    this.files = files;
+    this.context = context;
+    this.names = names;
+    this.reload = reload;
+    this.clock = clock;
   }
 
   /**
@@ -91,8 +95,7 @@ public record Tls(
    * @param authorities the certificates of the CAs that issue member certificates
    */
   public static Tls fromPem(Path certificateChain, Path privateKey, Path authorities) {
-    PemFiles files = new PemFiles(certificateChain, privateKey, authorities);
-    return new Tls(files, CertificateNames::match, RELOAD);
+    return fromFiles(KeyFiles.of(certificateChain, privateKey, authorities, Secret.EMPTY));
   }
 
   /**
@@ -108,10 +111,12 @@ public record Tls(
 
   /** Returns settings for files of any format, which are reloaded as in {@link #fromPem}. */
   public static Tls fromFiles(KeyFiles files) {
-    return from(
-        new PemFiles(files.certificateChain(), files.privateKey(), files.authorities()),
-        Optional.of(files),
-        isOwn -> TlsEngines.ofFiles(files, isOwn));
+    return new Tls(
+        Objects.requireNonNull(files, "files"),
+        null,
+        CertificateNames::match,
+        RELOAD,
+        InstantSource.system());
   }
 
   /**
@@ -123,10 +128,12 @@ public record Tls(
    *     use its latest result, unchecked
    */
   public static Tls fromContext(Supplier<SSLContext> context) {
-    Objects.requireNonNull(context, "context");
-    Path none = Path.of("");
-    return from(
-        new PemFiles(none, none, none), Optional.empty(), isOwn -> TlsEngines.ofContext(context));
+    return new Tls(
+        null,
+        Objects.requireNonNull(context, "context"),
+        CertificateNames::match,
+        RELOAD,
+        InstantSource.system());
   }
 
   /** Like {@link #fromContext(Supplier)}, with a context that is never replaced. */
@@ -151,68 +158,49 @@ public record Tls(
     }
   }
 
-  private static Tls from(PemFiles files, Optional<KeyFiles> keyFiles, TlsEngines.Source source) {
-    return new Tls(
-        files,
-        new NamesAndSource(CertificateNames::match, keyFiles, source, InstantSource.system()),
-        RELOAD);
-  }
-
-  /** Carries a source of credentials in a component, because exported records must not grow. */
-  private record NamesAndSource(
-      BiPredicate<X509Certificate, ClaimedNode> names,
-      Optional<KeyFiles> keyFiles,
-      TlsEngines.Source source,
-      InstantSource clock)
-      implements BiPredicate<X509Certificate, ClaimedNode> {
-
-    @Override
-    public boolean test(X509Certificate certificate, ClaimedNode claimed) {
-      return names.test(certificate, claimed);
-    }
-  }
-
   /** Returns the files with their password; empty if the application supplies a context. */
   public Optional<KeyFiles> keyFiles() {
-    return names instanceof NamesAndSource both ? both.keyFiles() : Optional.of(files);
+    return Optional.ofNullable(files);
   }
 
-  TlsEngines.Source source() {
-    return names instanceof NamesAndSource both
-        ? both.source()
-        : isOwn -> TlsEngines.ofFiles(files, isOwn);
+  /** Returns the context that the application supplies; empty if the credentials are in files. */
+  public Optional<Supplier<SSLContext>> context() {
+    return Optional.ofNullable(context);
+  }
+
+  /** Returns what decides whether a certificate belongs to the node that a peer claims to be. */
+  public BiPredicate<X509Certificate, ClaimedNode> names() {
+    return names;
+  }
+
+  /** Returns how often the files are reloaded. */
+  public Duration reload() {
+    return reload;
+  }
+
+  /** Returns the clock by which connections are replaced before their certificates expire. */
+  public InstantSource clock() {
+    return clock;
+  }
+
+  /** Returns a copy with another {@link #clock}, for a test. */
+  public Tls withClock(InstantSource clock) {
+    return new Tls(files, context, names, reload, clock);
   }
 
   /**
-   * Returns the clock by which accepted certificates expire, and connections are renewed. The JDK
-   * validates a new chain by that of the system.
-   */
-  InstantSource clock() {
-    return names instanceof NamesAndSource both ? both.clock() : InstantSource.system();
-  }
-
-  Tls withClock(InstantSource clock) {
-    return new Tls(files, new NamesAndSource(names, keyFiles(), source(), clock), reload);
-  }
-
-  /**
-   * Returns a copy of these settings with a custom predicate that decides whether a certificate
-   * belongs to a node.
+   * Returns a copy with another rule for {@link #names}. The event loop calls it, so it must not
+   * block.
    */
   public Tls withNames(BiPredicate<X509Certificate, ClaimedNode> names) {
-    // The predicate of other settings must not bring their credentials along.
-    BiPredicate<X509Certificate, ClaimedNode> rule =
-        names instanceof NamesAndSource other ? other.names() : names;
-    return new Tls(
-        files,
-        this.names instanceof NamesAndSource own
-            ? new NamesAndSource(rule, own.keyFiles(), own.source(), own.clock())
-            : rule,
-        reload);
+    return new Tls(files, context, names, reload, clock);
   }
 
   /** Returns a copy of these settings with the given reload interval. */
   public Tls withReload(Duration reload) {
-    return new Tls(files, names, reload);
+    if (reload.toMillis() < 1) {
+      throw new IllegalArgumentException("reload must be at least a millisecond, was " + reload);
+    }
+    return new Tls(files, context, names, reload, clock);
   }
 }

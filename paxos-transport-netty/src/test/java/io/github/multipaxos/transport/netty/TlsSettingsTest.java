@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.credentials.PemFiles;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
-import io.github.multipaxos.transport.netty.tls.PemFiles;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -39,7 +39,7 @@ class TlsSettingsTest {
 
       assertThat(tls.keyFiles())
           .contains(KeyFiles.of(Path.of("a"), Path.of("b"), Path.of("c"), Secret.EMPTY));
-      assertThat(tls.source()).isNotSameAs(present.source());
+      assertThat(tls.keyFiles()).isNotEqualTo(present.keyFiles());
       assertThat(tls.names().test(null, null)).isTrue();
       assertThat(tls.reload()).hasMinutes(1);
       assertThat(apply(Map.of(), Optional.of(present))).isEqualTo(present);

@@ -2,7 +2,7 @@ package io.github.multipaxos.client;
 
 import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;

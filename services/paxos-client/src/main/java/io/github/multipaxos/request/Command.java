@@ -1,6 +1,7 @@
 package io.github.multipaxos.request;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.wrapper.DeclaresResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the state machine
  * @param <T> the result: a record, a scalar, a collection, an {@code Optional} or {@code Void}
  */
+@DeclaresResult
 public interface Command<M, T extends @Nullable Object> {
 
   /**

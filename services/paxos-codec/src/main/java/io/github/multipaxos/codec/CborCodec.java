@@ -1,14 +1,10 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.wrapper.BoundedCodec;
-import io.github.multipaxos.wrapper.LossyCodec;
+import io.github.multipaxos.codec.cbor.CborValues;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes commands that are records, without code for each command:
@@ -127,27 +123,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the command type
  */
-public final class CborCodec<T> implements Codec<T> {
+public interface CborCodec<T> extends Codec<T> {
 
   /** The maximum depth of records, collections and maps within each other. */
-  public static final int MAX_DEPTH = 100;
-
-  private static final int MAX_EXPECTED_BYTES = 4 << 10;
-
-  private final Class<?> type;
-  private final StoredType stored;
-  private final boolean hasNulls;
-  private final ValuePath.Order order;
-
-  /** Only a guess of the next size, so threads need not see each other's. */
-  private int expectedBytes = 64;
-
-  private CborCodec(Class<?> type, StoredType stored, boolean hasNulls, ValuePath.Order order) {
-    this.type = type;
-    this.stored = stored;
-    this.hasNulls = hasNulls;
-    this.order = order;
-  }
+  int MAX_DEPTH = 100;
 
   /**
    * Creates a codec for a supported class. Examines all classes that belong to it, so create it
@@ -155,8 +134,8 @@ public final class CborCodec<T> implements Codec<T> {
    *
    * @throws IllegalArgumentException if one of the classes is not supported
    */
-  public static <T> Codec<T> of(Class<T> type) {
-    return of(type, new Converter<?>[0]);
+  static <T> Codec<T> of(Class<T> type) {
+    return CborValues.of(type);
   }
 
   /**
@@ -164,8 +143,8 @@ public final class CborCodec<T> implements Codec<T> {
    *
    * @throws IllegalArgumentException if one of the classes is not supported
    */
-  public static <T> Codec<T> of(Class<T> type, Converter<?>... converters) {
-    return ofType(type, converters);
+  static <T> Codec<T> of(Class<T> type, Converter<?>... converters) {
+    return CborValues.of(type, converters);
   }
 
   /**
@@ -175,16 +154,8 @@ public final class CborCodec<T> implements Codec<T> {
    *
    * @throws IllegalArgumentException if one of the classes is not supported
    */
-  public static <T> Codec<T> ofType(Type type, Converter<?>... converters) {
-    return inOrder(ValuePath.Order.CANONICAL, type, converters);
-  }
-
-  static <T> Codec<T> inOrder(ValuePath.Order order, Type type, Converter<?>[] converters) {
-    return new CborCodec<>(
-        Declared.erased(type),
-        TypeResolver.command(type, converters),
-        /* hasNulls= */ false,
-        order);
+  static <T> Codec<T> ofType(Type type, Converter<?>... converters) {
+    return CborValues.ofType(type, converters);
   }
 
   /**
@@ -195,30 +166,7 @@ public final class CborCodec<T> implements Codec<T> {
    *     too many levels
    */
   @Override
-  public byte[] encode(T command) {
-    return write(command, new ValuePath("encode", type));
-  }
-
-  private byte[] write(T command, ValuePath path) {
-    if (!LossyCodec.isOn()) {
-      path.inOrder(order).checkingAccessors(!hasNulls); // An answer may mask a value on purpose.
-    }
-    CborWriter out =
-        new CborWriter(path.withNulls(hasNulls), Math.min(expectedBytes, path.budget()));
-    if (hasNulls && command == null) {
-      out.writeNull();
-    } else {
-      stored.encode(command, out);
-    }
-    path.requireUnmasked();
-    byte[] bytes = out.finish();
-    int size = Math.min(bytes.length, MAX_EXPECTED_BYTES);
-    if (size > expectedBytes
-        || size < expectedBytes / 2) { // seldom written, since threads share it
-      expectedBytes = size;
-    }
-    return bytes;
-  }
+  byte[] encode(T command);
 
   /**
    * Decodes a command.
@@ -226,77 +174,16 @@ public final class CborCodec<T> implements Codec<T> {
    * @throws IllegalArgumentException if the bytes are damaged or do not fit the classes
    */
   @Override
-  public T decode(ByteBuffer bytes) {
-    return read(bytes, /* isSkipping= */ false);
-  }
-
-  // The stored form is that of T, and returns null only for the null that it was given.
-  @SuppressWarnings({"unchecked", "NullAway"})
-  private T read(ByteBuffer bytes, boolean isSkipping) {
-    CborReader in =
-        new CborReader(
-            bytes, new ValuePath("decode", type).withNulls(hasNulls).skipping(isSkipping));
-    Object command = hasNulls && in.skipNull() ? null : stored.read(in);
-    in.finish();
-    bytes.position(bytes.limit());
-    return (T) command;
-  }
+  T decode(ByteBuffer bytes);
 
   /**
    * Returns a codec with the same names that carries every null, also in place of the value. It
    * skips the components that its records lack, so a client reads the results of a later release.
    */
   @Override
-  public Codec<T> withNulls() {
-    return new OfAnswers<>(
-        new CborCodec<>(type, stored, /* hasNulls= */ true, ValuePath.Order.KEPT));
-  }
+  Codec<T> withNulls();
 
   /** Returns the stored names and the types of all records, components and constants. */
   @Override
-  public Set<String> names() {
-    return TypeNames.of(stored, TypeNames.Subject.COMMANDS);
-  }
-
-  @Override
-  public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
-    return new ForeignTypes(type, names)::unreadable;
-  }
-
-  /** The codec of results and events. It is a class of its own, because its budget is no API. */
-  private record OfAnswers<T>(CborCodec<T> codec) implements BoundedCodec<T> {
-    @Override
-    public byte @Nullable [] encodeWithin(T value, int maxBytes) {
-      try {
-        return codec.write(value, new ValuePath("encode", codec.type).withBudget(maxBytes));
-      } catch (ValuePath.OverBudget e) {
-        return null;
-      }
-    }
-
-    @Override
-    public byte[] encode(T value) {
-      return codec.encode(value);
-    }
-
-    @Override
-    public T decode(ByteBuffer bytes) {
-      return codec.read(bytes, /* isSkipping= */ true);
-    }
-
-    @Override
-    public T decodeWhole(ByteBuffer bytes) {
-      return codec.decode(bytes);
-    }
-
-    @Override
-    public Set<String> names() {
-      return codec.names();
-    }
-
-    @Override
-    public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
-      return codec.checkAgainst(names);
-    }
-  }
+  Set<String> names();
 }

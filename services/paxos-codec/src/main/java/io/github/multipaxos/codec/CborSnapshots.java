@@ -2,19 +2,9 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
-import io.github.multipaxos.node.state.SnapshotContext;
+import io.github.multipaxos.codec.cbor.CborCaptures;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.lang.reflect.Type;
-import java.nio.ByteBuffer;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Collections;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Writes and reads the snapshots of a state machine whose state is a record:
@@ -50,32 +40,7 @@ import java.util.TreeSet;
  *
  * @param <T> the type of the state
  */
-public final class CborSnapshots<T> {
-
-  private final Class<?> type;
-  private final StoredType stored;
-  private final Set<String> names;
-
-  CborSnapshots(Type type, Converter<?>[] converters) {
-    this(Declared.erased(type), TypeResolver.state(type, converters), TypeNames.Subject.STATE);
-  }
-
-  CborSnapshots(Class<?> type, StoredType stored, TypeNames.Subject subject) {
-    this(type, stored, TypeNames.of(stored, subject));
-  }
-
-  private CborSnapshots(Class<?> type, StoredType stored, Set<String> names) {
-    this.type = type;
-    this.stored = stored;
-    this.names = names;
-  }
-
-  /** Returns an instance that tells the node further names. */
-  CborSnapshots<T> with(Set<String> further) {
-    Set<String> all = new TreeSet<>(names);
-    all.addAll(further);
-    return new CborSnapshots<>(type, stored, Collections.unmodifiableSet(all));
-  }
+public interface CborSnapshots<T> {
 
   /**
    * Creates an instance for a class that {@link CborCodec} supports. Examines all classes that
@@ -83,8 +48,8 @@ public final class CborSnapshots<T> {
    *
    * @throws IllegalArgumentException if one of the classes is not supported
    */
-  public static <T> CborSnapshots<T> of(Class<T> type, Converter<?>... converters) {
-    return new CborSnapshots<>(type, converters);
+  static <T> CborSnapshots<T> of(Class<T> type, Converter<?>... converters) {
+    return CborCaptures.of(type, converters);
   }
 
   /**
@@ -96,53 +61,7 @@ public final class CborSnapshots<T> {
    * @throws IllegalArgumentException if the state contains a sorted collection with a comparator,
    *     or an accessor that masks its field
    */
-  public Snapshot capture(T state) {
-    return capture(state, ValuePath.Order.CANONICAL, /* isReadBack= */ false);
-  }
-
-  /**
-   * Captures a state.
-   *
-   * @param isReadBack whether writing the snapshot fails unless a restore gives the same content
-   */
-  Snapshot capture(T state, ValuePath.Order order, boolean isReadBack) {
-    SnapshotContext context = SnapshotContext.current();
-    // A node that asks about uses needs the answer now, and for every element.
-    boolean isSharing = context == null || context.uses() == null;
-    ValuePath path = path("write a snapshot of").inOrder(order).sharing(isSharing);
-    Object captured = stored.capture(state, path.checkingAccessors(true));
-    path.requireUnmasked();
-    return out -> {
-      ValuePath writing = statePath("write a snapshot of").checkingAccessors(true);
-      CborWriter writer = new CborWriter(writing.inOrder(order).sharing(isSharing), out);
-      try {
-        stored.write(captured, writer);
-        writing.requireUnmasked();
-        writer.flush();
-      } catch (UncheckedIOException e) {
-        throw e.getCause();
-      }
-      if (isReadBack) { // what it returns is only warned of
-        var unused = new StateSample(this, captured, path).readBack();
-      }
-    };
-  }
-
-  StoredType stored() {
-    return stored;
-  }
-
-  private ValuePath path(String action) {
-    SnapshotContext context = SnapshotContext.current();
-    if (context != null) {
-      context.onPart(names);
-    }
-    return statePath(action).within(context);
-  }
-
-  ValuePath statePath(String action) {
-    return new ValuePath(action, type).forState();
-  }
+  Snapshot capture(T state);
 
   /**
    * Returns a hash for {@link StateMachine#digest}. Equal values have the same hash in every
@@ -156,31 +75,7 @@ public final class CborSnapshots<T> {
    *
    * @throws IllegalArgumentException if the value cannot be stored
    */
-  public long digest(T value) {
-    Object captured = stored.capture(value, statePath("hash").sharing(true));
-    return hash(captured, ValuePath.Order.CANONICAL, /* isSharing= */ true);
-  }
-
-  StateSample sample(Object value) {
-    ValuePath path = statePath("hash").sharing(true).checkingAccessors(true);
-    return new StateSample(this, stored.capture(value, path), path);
-  }
-
-  long hash(Object captured, ValuePath.Order order, boolean isSharing) {
-    ValuePath path = statePath("hash").forDigest().inOrder(order).sharing(isSharing);
-    MessageDigest sha;
-    try {
-      sha = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
-    CborWriter writer =
-        new CborWriter(path, new DigestOutputStream(OutputStream.nullOutputStream(), sha));
-    stored.write(captured, writer);
-    writer.flush();
-    long hash = ByteBuffer.wrap(sha.digest()).getLong();
-    return hash == StateMachine.NO_DIGEST ? 0 : hash;
-  }
+  long digest(T value);
 
   /**
    * Reads a state and no byte after it, so other parts of a snapshot may follow. Takes memory in
@@ -188,15 +83,5 @@ public final class CborSnapshots<T> {
    *
    * @throws IOException if the stream fails, or its bytes are damaged or do not fit the classes
    */
-  @SuppressWarnings("unchecked") // the stored form is that of T
-  public T restore(InputStream in) throws IOException {
-    CborReader reader = new CborReader(in, path("restore"));
-    try {
-      return (T) stored.read(reader);
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    } catch (IllegalArgumentException e) {
-      throw new IOException(e.getMessage(), e);
-    }
-  }
+  T restore(InputStream in) throws IOException;
 }

@@ -1,50 +1,29 @@
 package io.github.multipaxos.host;
 
-import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.host.group.Replicas;
-import io.github.multipaxos.host.options.Fleet;
 import io.github.multipaxos.host.options.GroupNames;
-import io.github.multipaxos.host.options.GroupSettings;
-import io.github.multipaxos.host.options.HostOptions;
 import io.github.multipaxos.host.options.ReplicaIds;
-import io.github.multipaxos.host.platform.HostClock;
-import io.github.multipaxos.host.platform.Platform;
-import io.github.multipaxos.host.platform.ThreadedPlatform;
-import io.github.multipaxos.host.warning.HostAccess;
-import io.github.multipaxos.host.warning.HostWarning;
+import io.github.multipaxos.host.run.HostHandle;
 import io.github.multipaxos.log.FileLogOptions;
-import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.model.ClusterId;
-import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.base.Development;
-import io.github.multipaxos.node.base.StartProgress;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
-import io.github.multipaxos.text.development.DevelopmentSettings;
-import io.github.multipaxos.text.unused.StatusPort;
-import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs several replicated state machines in one process, with one id, member list, port,
@@ -149,77 +128,25 @@ import org.jspecify.annotations.Nullable;
  * the other cluster's leader goes on serving. If one cluster has too few running hosts to elect a
  * leader, only its own hosts stay unready. Give them new volumes, unless you need their data.
  */
-public final class PaxosHost implements AutoCloseable {
+public interface PaxosHost extends AutoCloseable {
 
   /** The name of the {@linkplain #main main group}. */
-  public static final String MAIN = GroupNames.MAIN;
+  String MAIN = GroupNames.MAIN;
 
   /** How many groups a host runs at most, including the main group. */
-  public static final int MAX_GROUPS = GroupNames.MAX_GROUPS;
+  int MAX_GROUPS = GroupNames.MAX_GROUPS;
 
   /** The highest id of a host. */
-  public static final int MAX_ID = ReplicaIds.MAX_HOST;
-
-  static {
-    HostAccess.register(
-        new HostAccess() {
-          @Override
-          public List<HostWarning> warningsOf(Object host) {
-            return ((PaxosHost) host).running.warnings();
-          }
-
-          @Override
-          public SortedMap<String, StartProgress> startsOf(Object host) {
-            return ((PaxosHost) host).replicas.starts();
-          }
-
-          @Override
-          public void onStart(Object host, BiConsumer<String, Optional<StartProgress>> listener) {
-            ((PaxosHost) host).replicas.listenToStarts(listener);
-          }
-
-          @Override
-          public Runnable holdReadiness(Object host) {
-            return ((PaxosHost) host).running.holdReadiness();
-          }
-
-          @Override
-          public boolean isHeld(Object host) {
-            return ((PaxosHost) host).running.isHeld();
-          }
-
-          @Override
-          public void awaitClosed(Object host) throws InterruptedException {
-            ((PaxosHost) host).running.awaitClosed();
-          }
-
-          @Override
-          public Optional<HostWarning> obstacleOf(Object host, String group) {
-            return ((PaxosHost) host).running.obstacleOf(group);
-          }
-        });
-  }
-
-  private final HostOptions options;
-  private final Replicas replicas;
-  private final RunningHost running;
-  private volatile Runnable closeStatus = () -> {};
-
-  private PaxosHost(HostOptions options, HostClock clock, Platform.Factory platforms)
-      throws IOException {
-    this.options = options;
-    this.replicas = new Replicas();
-    this.running = RunningHost.start(options, replicas, clock, platforms);
-  }
+  int MAX_ID = ReplicaIds.MAX_HOST;
 
   /** Returns a builder for a host. */
-  public static Builder builder() {
-    return new Builder();
+  static Builder builder() {
+    return HostHandle.builder();
   }
 
   /** Returns the host of a replica, whose id is {@code generation * 10,000 + host}. */
-  public static int hostOf(NodeId replica) {
-    return ReplicaIds.hostOf(replica);
+  static int hostOf(NodeId replica) {
+    return HostHandle.hostOf(replica);
   }
 
   /**
@@ -227,9 +154,7 @@ public final class PaxosHost implements AutoCloseable {
    * That group has the cluster name, directory, defaults, threads and messages of a lone node, so
    * an existing cluster becomes the main group by a rolling restart, and can go back.
    */
-  public Consumer<PaxosNode.Builder<?, ?>> main() {
-    return group(MAIN);
-  }
+  Consumer<PaxosNode.Builder<?, ?>> main();
 
   /**
    * Returns what makes a node this host's replica of a group. It sets the id, cluster, members,
@@ -260,15 +185,7 @@ public final class PaxosHost implements AutoCloseable {
    * @throws IllegalArgumentException if the name is invalid, or a setting may mean this group as
    *     well as another
    */
-  public Consumer<PaxosNode.Builder<?, ?>> group(String name) {
-    declare(name);
-    return node -> running.prepare(name, node, started -> {});
-  }
-
-  private void declare(String name) {
-    GroupNames.check(options.cluster(), name);
-    options.groups().declare(name, replicas.all().keySet());
-  }
+  Consumer<PaxosNode.Builder<?, ?>> group(String name);
 
   /**
    * Starts one of several groups.
@@ -276,7 +193,7 @@ public final class PaxosHost implements AutoCloseable {
    * @param <T> what the application keeps of the group, such as its node
    */
   @FunctionalInterface
-  public interface Starter<T> {
+  interface Starter<T> {
     /**
      * Starts the group, without waiting until it is ready. Called by several threads at once.
      *
@@ -301,66 +218,44 @@ public final class PaxosHost implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #group} does, before any group starts
    * @throws IllegalStateException if called on a thread of the host
    */
-  public <T> SortedMap<String, T> startGroups(Collection<String> names, Starter<T> starter)
-      throws IOException {
-    required(names, "the names of the groups").forEach(this::declare);
-    return running.startGroups(names, required(starter, "a starter"));
-  }
+  <T> SortedMap<String, T> startGroups(Collection<String> names, Starter<T> starter)
+      throws IOException;
 
   /** Returns the groups that were started and not closed, by name, including failed ones. */
-  public SortedMap<String, PaxosNode<?, ?>> groups() {
-    SortedMap<String, PaxosNode<?, ?>> byName = new TreeMap<>();
-    byName.putAll(replicas.all());
-    return byName;
-  }
+  SortedMap<String, PaxosNode<?, ?>> groups();
 
   /**
    * Returns the groups that have a directory on this host, have lost it, or are known to have data
    * on other hosts, but are not among {@link #groups}.
    */
-  public List<String> unstartedGroups() {
-    return running.unstartedGroups();
-  }
+  List<String> unstartedGroups();
 
   /**
    * Calls the listener for each group that has been started, and for each later one, on the thread
    * that starts it.
    */
-  public void onGroup(BiConsumer<String, PaxosNode<?, ?>> listener) {
-    replicas.listen(required(listener, "a listener"));
-  }
+  void onGroup(BiConsumer<String, PaxosNode<?, ?>> listener);
 
   /** Returns the id of this host. */
-  public int id() {
-    return options.id();
-  }
+  int id();
 
   /** Returns the name of the cluster, which is that of the main group. */
-  public String cluster() {
-    return options.cluster().name();
-  }
+  String cluster();
 
   /**
    * Returns the size of the fleet, as this host has last read it; empty without the settings {@code
    * fleet.*}.
    */
-  public OptionalInt fleetSize() {
-    return options.fleet().stream().mapToInt(Fleet::size).findFirst();
-  }
+  OptionalInt fleetSize();
 
   /**
    * Returns how many ids the running groups of this host have granted, as leaders, to hosts without
    * a directory. Each is a host that was added, or has lost its data.
    */
-  public long grants() {
-    return running.grants();
-  }
+  long grants();
 
   /** Returns the data directory of a group. */
-  public Path directoryOf(String group) {
-    GroupNames.check(options.cluster(), group);
-    return options.directoryOf(group);
-  }
+  Path directoryOf(String group);
 
   /**
    * Makes one {@linkplain PaxosNode#changeMembers change of the members} in all groups, four at a
@@ -382,18 +277,14 @@ public final class PaxosHost implements AutoCloseable {
    * @param change edits the members; called several times for each group
    * @throws IllegalArgumentException if the edit is invalid in every group
    */
-  public CompletableFuture<Void> changeMembers(Consumer<MembershipEdit> change) {
-    return running.changeMembers(required(change, "an edit"));
-  }
+  CompletableFuture<Void> changeMembers(Consumer<MembershipEdit> change);
 
   /**
    * Returns the expected result of {@link #changeMembers} in each group that would change.
    *
    * @throws IllegalArgumentException if the edit is invalid in a group, or a group has stopped
    */
-  public SortedMap<String, MembershipPreview> previewMembers(Consumer<MembershipEdit> change) {
-    return running.plan(required(change, "an edit")).previews();
-  }
+  SortedMap<String, MembershipPreview> previewMembers(Consumer<MembershipEdit> change);
 
   /**
    * Returns a future that completes when each group started so far has been {@linkplain
@@ -401,49 +292,24 @@ public final class PaxosHost implements AutoCloseable {
    * started it. The future fails with a {@link RejectedException} if the host, its main group or
    * all its groups stop first.
    */
-  public CompletableFuture<Void> whenReady() {
-    SortedMap<String, PaxosNode<?, ?>> nodes = replicas.all();
-    CompletableFuture<Void> ready = Replicas.newFuture(nodes.values());
-    CompletableFuture<?>[] each =
-        nodes.values().stream()
-            .map(it -> it.whenReady().exceptionally(stop -> null))
-            .toArray(CompletableFuture<?>[]::new);
-    var unused =
-        CompletableFuture.allOf(each)
-            .thenRun(
-                () ->
-                    running
-                        .obstacle()
-                        .ifPresentOrElse(
-                            why ->
-                                ready.completeExceptionally(
-                                    new RejectedException(ErrorCodes.STOPPED, why)),
-                            () -> ready.complete(null)));
-    return ready;
-  }
+  CompletableFuture<Void> whenReady();
 
   /**
    * Returns what an operator should correct, as sentences: settings of a group that was never
    * started, groups whose members differ from the others', and what the host waits for. Never
    * blocks.
    */
-  public List<String> warnings() {
-    return running.warnings().stream().map(HostWarning::text).toList();
-  }
+  List<String> warnings();
 
   /** Returns false once the host is closing, or has {@linkplain #failure failed}. */
-  public boolean isRunning() {
-    return running.isRunning();
-  }
+  boolean isRunning();
 
   /**
    * Returns why the host has stopped all its groups: the process ran out of memory, a peer has
    * shown that the host has lost its data, or a host of a fleet must restart to set a removed
    * replica aside. Empty otherwise.
    */
-  public Optional<String> failure() {
-    return running.failure();
-  }
+  Optional<String> failure();
 
   /**
    * Waits until the host, its main group or all its groups have failed, and returns the reason; or
@@ -452,11 +318,7 @@ public final class PaxosHost implements AutoCloseable {
    *
    * @throws IllegalStateException if called on one of these threads
    */
-  public Optional<String> awaitStop() throws InterruptedException {
-    Optional<String> failure = running.awaitStop();
-    closeStatus.run(); // That port would keep the process alive.
-    return failure;
-  }
+  Optional<String> awaitStop() throws InterruptedException;
 
   /**
    * {@linkplain PaxosNode#close Closes} all groups at once, within one {@link
@@ -464,17 +326,7 @@ public final class PaxosHost implements AutoCloseable {
    * thread of the host, it returns at once. Further calls only wait for the first.
    */
   @Override
-  public void close() {
-    running.close();
-    closeStatus.run();
-  }
-
-  private static <T> T required(@Nullable T value, String what) {
-    if (value == null) {
-      throw new IllegalArgumentException("the host needs " + what + ", which is missing or null");
-    }
-    return value;
-  }
+  void close();
 
   /**
    * Configures and starts a host. {@code data} is required, and so are {@code self} and {@code
@@ -483,104 +335,54 @@ public final class PaxosHost implements AutoCloseable {
    * settings then found their cluster once, replace lost replicas and follow the size. So does the
    * setting {@link PaxosNode.Builder#development development}, which holds for all groups.
    */
-  public static final class Builder {
-    private ClusterId cluster = new ClusterId("default");
-    private @Nullable NodeId self;
-    private @Nullable Members members;
-    private @Nullable Path data;
-    private boolean isJoining;
-    private boolean isExisting;
-    private boolean spreadsLeaders = true;
-    private PaxosConfig config = PaxosConfig.defaults();
-    private FileLogOptions log = FileLogOptions.DEFAULT;
-    private NettyOptions transport = NettyOptions.defaults();
-    private Settings settings = Settings.of(Map.of());
-
-    private Builder() {}
+  interface Builder {
 
     /** Sets the name of the cluster; the default is {@code default}. */
-    public Builder cluster(String name) {
-      this.cluster = new ClusterId(required(name, "cluster(…)"));
-      return this;
-    }
+    Builder cluster(String name);
 
     /** Sets the id of this host, 1 to {@link PaxosHost#MAX_ID}. */
-    public Builder self(int id) {
-      this.self = NodeId.of(ReplicaIds.requireHost(id));
-      return this;
-    }
+    Builder self(int id);
 
     /** Sets the hosts that found the cluster, as {@code 1=host:port,2=host:port,…}. */
-    public Builder members(String members) {
-      return members(Members.parse(required(members, "members(…)")));
-    }
+    Builder members(String members);
 
     /** Sets the hosts that found the cluster. */
-    public Builder members(Members members) {
-      this.members = members;
-      return this;
-    }
+    Builder members(Members members);
 
     /** Makes the host join an existing cluster, like {@link PaxosNode.Builder#joinsAs}. */
-    public Builder joinsAs(int id, String address) {
-      self(id);
-      return members(
-              Members.of(List.of(Member.parse(NodeId.of(id), required(address, "an address")))))
-          .joins();
-    }
+    Builder joinsAs(int id, String address);
 
     /** Makes the host join an existing cluster, like {@link PaxosNode.Builder#joins}. */
-    public Builder joins() {
-      this.isJoining = true;
-      return this;
-    }
+    Builder joins();
 
     /**
      * Makes {@link #start} fail if the data directory has no group, like {@link
      * PaxosNode.Builder#existing}. Use it after the first start. Groups can still be added.
      */
-    public Builder existing() {
-      this.isExisting = true;
-      return this;
-    }
+    Builder existing();
 
     /** Sets the data directory. It holds the main group, and the others in {@code groups/NAME}. */
-    public Builder data(Path directory) {
-      this.data = directory;
-      return this;
-    }
+    Builder data(Path directory);
 
     /**
      * Sets the configuration of the main group. The other groups take the values that differ from
      * {@link PaxosConfig#defaults}, and otherwise have slower timers and shorter queues. The limits
      * of pending operations hold for all of those together.
      */
-    public Builder config(PaxosConfig config) {
-      this.config = required(config, "config(…)");
-      return this;
-    }
+    Builder config(PaxosConfig config);
 
     /** Sets the options of the logs. By default, groups other than main have segments of 4 MiB. */
-    public Builder log(FileLogOptions options) {
-      this.log = required(options, "log(…)");
-      return this;
-    }
+    Builder log(FileLogOptions options);
 
     /** Sets the options of the port and the connections, including TLS. */
-    public Builder transport(NettyOptions options) {
-      this.transport = required(options, "transport(…)");
-      return this;
-    }
+    Builder transport(NettyOptions options);
 
     /**
      * Sets whether this host hands over leaderships while it leads at least two groups more than
      * another host; true by default. It never moves the main group, and respects {@linkplain
      * MembershipEdit#priority priorities}.
      */
-    public Builder spreadLeaders(boolean spreads) {
-      this.spreadsLeaders = spreads;
-      return this;
-    }
+    Builder spreadLeaders(boolean spreads);
 
     /**
      * Adds the settings of a node, its log and its transport, and those of single groups under
@@ -623,10 +425,7 @@ public final class PaxosHost implements AutoCloseable {
      * <p>With {@code status.listen}, the host serves its status until {@link PaxosHost#close} or
      * {@link PaxosHost#awaitStop} returns, as a {@linkplain PaxosNode.Builder node} does.
      */
-    public Builder settings(Settings settings) {
-      this.settings = required(settings, "settings(…)").or(this.settings);
-      return this;
-    }
+    Builder settings(Settings settings);
 
     /**
      * Locks the data directory and listens on the port. Starts no group. A host of a fleet that has
@@ -636,123 +435,6 @@ public final class PaxosHost implements AutoCloseable {
      *     it should not be, or if the host cannot listen on its address
      * @throws IllegalArgumentException if a setting is missing or invalid
      */
-    public PaxosHost start() throws IOException {
-      return start(HostClock.SYSTEM, ThreadedPlatform::new);
-    }
-
-    PaxosHost start(HostClock clock, Platform.Factory platforms) throws IOException {
-      HostOptions options;
-      if (DevelopmentSettings.isOn(settings)) {
-        options = ofDevelopment();
-      } else {
-        options = settings.has("fleet") ? ofFleet(new Fleet(settings)) : ofListed();
-      }
-      options.check();
-      UnusedSettings.ofMember(
-          settings, config.leaseDuration(), AsyncLogger.of("io.github.multipaxos.host")::warn);
-      boolean opensStatus = StatusPort.isLeftToMember(settings);
-      PaxosHost host = new PaxosHost(options, clock, platforms);
-      if (opensStatus) {
-        try {
-          host.closeStatus = StatusPort.ofHost(host, settings);
-        } catch (IOException | RuntimeException e) {
-          host.close();
-          throw e;
-        }
-      }
-      return host;
-    }
-
-    private HostOptions ofDevelopment() {
-      DevelopmentSettings.check(settings);
-      if (self != null || members != null || isJoining) {
-        throw new IllegalArgumentException(
-            settings.nameOf(DevelopmentSettings.KEY)
-                + " runs one member without peers, and contradicts self(…), members(…) and joins()."
-                + " In production, remove that setting; otherwise remove these calls");
-      }
-      Members alone = Members.of(List.of(Development.MEMBER));
-      return options(Development.MEMBER, alone, false, mustExist(false), Optional.empty());
-    }
-
-    private boolean mustExist(boolean joins) {
-      boolean mayFound = settings.get("bootstrap", Values::bool).orElse(true);
-      return settings.get("existing", Values::bool).orElse(isExisting) || !(mayFound || joins);
-    }
-
-    private HostOptions ofFleet(Fleet fleet) {
-      if (self != null || members != null || isJoining || isExisting) {
-        throw new IllegalArgumentException(
-            settings.nameOf("fleet.address")
-                + " contradicts self(…), members(…), joins() and existing(), because a fleet finds"
-                + " its own members; remove these calls");
-      }
-      Members all = fleet.membersOf(fleet.hosts().stream().map(NodeId::of).toList());
-      return options(fleet.self(), all, false, false, Optional.of(fleet));
-    }
-
-    private HostOptions ofListed() {
-      NodeId id =
-          settings
-              .get("id", it -> NodeId.of(ReplicaIds.requireHost(Values.integer(it))))
-              .orElseGet(() -> required(self, "self(…) or the setting " + settings.nameOf("id")));
-      Optional<Members> alone =
-          settings.get("join-as", it -> Members.of(List.of(Member.parse(id, it))));
-      boolean joins = settings.get("join", Values::bool).orElse(isJoining || alone.isPresent());
-      if (alone.isPresent()) {
-        settings.refuse(
-            key -> key.equals("members") || (key.equals("join") && !joins),
-            "contradicts " + settings.nameOf("join-as") + "; remove one of them");
-      }
-      Members all =
-          alone
-              .or(() -> settings.get("members", Members::parse))
-              .orElseGet(
-                  () ->
-                      required(
-                          members,
-                          "members(…), or the setting "
-                              + settings.nameOf("members")
-                              + " or "
-                              + settings.nameOf("join-as")));
-      HostOptions.requireHosts(all);
-      return options(
-          all.get(id)
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "host %s is not among the members %s; to join a running cluster, set %s in place of %s"
-                              .formatted(
-                                  id,
-                                  all,
-                                  settings.nameOf("join-as"),
-                                  settings.nameOf("members")))),
-          all,
-          joins,
-          mustExist(joins),
-          Optional.empty());
-    }
-
-    private HostOptions options(
-        Member host, Members all, boolean joins, boolean exists, Optional<Fleet> fleet) {
-      return new HostOptions(
-          Development.nameOf(
-              settings.get("cluster", ClusterId::new).orElse(cluster),
-              DevelopmentSettings.isOn(settings)),
-          host,
-          all,
-          joins,
-          exists,
-          settings
-              .path("data")
-              .orElseGet(() -> required(data, "data(…) or the setting " + settings.nameOf("data"))),
-          config,
-          log,
-          transport.with(settings),
-          spreadsLeaders,
-          settings,
-          new GroupSettings(settings),
-          fleet);
-    }
+    PaxosHost start() throws IOException;
   }
 }

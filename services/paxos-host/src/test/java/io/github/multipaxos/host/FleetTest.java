@@ -10,7 +10,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.host.disk.Volumes;
 import io.github.multipaxos.host.group.HostedGroup;
-import io.github.multipaxos.host.warning.HostAccess;
+import io.github.multipaxos.host.run.HostHandle;
 import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
@@ -86,7 +86,7 @@ class FleetTest {
 
     fleet.pass(ofMinutes(1));
     assertThat(fleet.reasons(1)).contains("waits to found the group 'main': the hosts [3] do not");
-    assertThat(HostAccess.get().warningsOf(fleet.host(1)))
+    assertThat(HostHandle.of(fleet.host(1)).codedWarnings())
         .singleElement()
         .matches(it -> it.isWait() && it.kind() == HostWarning.Kind.FOUNDING);
     assertThat(node.details().health().isLive()).isTrue();

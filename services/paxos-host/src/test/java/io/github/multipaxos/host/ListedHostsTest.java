@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.host.warning.HostAccess;
+import io.github.multipaxos.host.run.HostHandle;
 import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
@@ -137,7 +137,7 @@ class ListedHostsTest {
       hosts.platformAt(hosts.address(3)).failLast(Stop.other("a bad command"));
       hosts.until(() -> hosts.node(3, "a").status().failure().isPresent());
 
-      assertThat(HostAccess.get().obstacleOf(host, "a")).isEmpty();
+      assertThat(HostHandle.of(host).obstacleOf("a")).isEmpty();
     }
   }
 

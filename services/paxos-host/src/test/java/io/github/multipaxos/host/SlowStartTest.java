@@ -7,6 +7,7 @@ import io.github.multipaxos.host.group.Founders;
 import io.github.multipaxos.host.group.Replicas;
 import io.github.multipaxos.host.group.StoredGroups;
 import io.github.multipaxos.host.options.HostOptions;
+import io.github.multipaxos.host.run.HostHandle;
 import io.github.multipaxos.host.upkeep.Upkeep;
 import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -25,7 +26,7 @@ class SlowStartTest {
   void delaysOnlyTheWarningsOfUnstartedGroups(@TempDir Path root) throws IOException {
     try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
       AtomicReference<HostOptions> given = new AtomicReference<>();
-      PaxosHost.builder()
+      HostHandle.builder()
           .settings(hosts.settings(1, "groups.second.spread-leaders=false"))
           .start(
               hosts,

@@ -3,6 +3,7 @@ package io.github.multipaxos.host;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.host.platform.HostClock;
+import io.github.multipaxos.host.run.HostBuilder;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
@@ -101,12 +102,13 @@ class VirtualHosts extends TestHosts implements HostClock {
 
   @Override
   PaxosHost open(PaxosHost.Builder host) throws IOException {
-    return host.start(
-        this,
-        (options, onFatal) -> {
-          platforms.put(options.id(), new VirtualPlatform(this, options, onFatal));
-          return platforms.get(options.id());
-        });
+    return ((HostBuilder) host)
+        .start(
+            this,
+            (options, onFatal) -> {
+              platforms.put(options.id(), new VirtualPlatform(this, options, onFatal));
+              return platforms.get(options.id());
+            });
   }
 
   @Override

@@ -3,23 +3,10 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.client.RefusedException;
-import io.github.multipaxos.client.Service;
-import io.github.multipaxos.client.member.ServiceMachine;
-import io.github.multipaxos.codec.Converter;
-import io.github.multipaxos.failure.Overflows;
-import io.github.multipaxos.logging.RareWarning;
-import io.github.multipaxos.replica.capacity.ProcessHeap;
-import io.github.multipaxos.replica.run.MachineFields;
 import io.github.multipaxos.replica.run.StateComparison;
-import io.github.multipaxos.replica.types.MachineTypes;
-import io.github.multipaxos.replica.types.ReplicaAccess;
-import io.github.multipaxos.table.store.StoredBytes;
-import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,18 +156,10 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result type
  */
 // No method is final, because a proxy of a subclass could not pass it on to its target.
-public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Object> {
+public abstract non-sealed class RecordMachine<S, C, R> extends ReplicaMachine<S, C, R> {
 
-  static {
-    ReplicaAccess.register(new Bridge());
-  }
-
-  private final Feed<Object> feed = Feed.retaining(MachineTypes.FEED_BYTES, event -> sizeOf(event));
-  private final @Nullable S initial;
+  private final S initial;
   private @Nullable S state;
-  private final transient RareWarning lostEvents = new RareWarning(Replica.class);
-  private transient volatile @Nullable MachineTypes<S, C, R> types;
-  private transient BiConsumer<String, Object> onEvent = (key, event) -> {};
 
   /**
    * Creates a state machine.
@@ -190,13 +169,6 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
    */
   protected RecordMachine(S initial) {
     this.initial = Objects.requireNonNull(initial, "the initial state is null");
-    feed.driver().followPadding(ProcessHeap.OF_JVM::paddingOf);
-  }
-
-  /** Creates a {@link TableMachine}, which overrides all that uses the initial state. */
-  RecordMachine() {
-    this.initial = null;
-    feed.driver().followPadding(ProcessHeap.OF_JVM::paddingOf);
   }
 
   /**
@@ -215,9 +187,10 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
    * Returns the state, whose collections {@code apply} may change. Do not keep it in a field,
    * because a restore replaces it. Other threads use {@link Replica#read}.
    */
+  @Override
   protected S state() {
     if (state == null) { // not in the constructor, where converters() could not use its fields
-      state = types().state().initial(Objects.requireNonNull(initial));
+      state = types().state().initial(initial);
     }
     return state;
   }
@@ -231,98 +204,9 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
     state = Objects.requireNonNull(next, "the state must not be null");
   }
 
-  /**
-   * Publishes an event to the {@linkplain io.github.multipaxos.client.PaxosClient#watch watches}
-   * whose prefix the key has. Call it only in {@code apply}, {@code onTime} or {@code
-   * onSessionEnd}. A watch that falls behind by 16 MiB of heap gets a gap.
-   *
-   * @param event an instance of {@link #eventType}; its collections are copied
-   */
-  protected void publish(String key, Object event) {
-    onEvent.accept(key, event);
-    Object copy;
-    try {
-      copy = StoredBytes.copying(MachineTypes.FEED_BYTES, () -> types().state().detach(event));
-    } catch (RuntimeException e) { // it must not interrupt apply(), which has changed the state
-      if (initial == null) { // a TableMachine undoes the call
-        Overflows.passOn(e);
-      }
-      lostEvents.log("an event cannot be copied, so all watches get a gap; correct the event", e);
-      feed.publishGap();
-      return;
-    }
-    feed.publish(key, copy);
-  }
-
-  private int sizeOf(Object event) {
-    byte[] bytes = types().encodeEvent(event);
-    return bytes == null ? MachineTypes.FEED_BYTES + 1 : bytes.length;
-  }
-
-  /** Returns the type of {@linkplain #publish events}; by default {@code String}. */
-  protected Class<?> eventType() {
-    return String.class;
-  }
-
-  /** Returns converters for the classes that are no records; by default none. */
-  protected List<Converter<?>> converters() {
-    return List.of();
-  }
-
-  /**
-   * Returns the name that keeps the members and clients of other applications out; by default
-   * {@code default}. Unless a setting says otherwise it is the name of the cluster, so it cannot
-   * change once there is data.
-   */
-  public String name() {
-    return "default";
-  }
-
-  /**
-   * Answers the query of a client, and changes nothing. The default refuses all queries. A member
-   * needs none: it has {@link Replica#read}.
-   */
-  @Override
-  public R query(C query, Moment at) {
-    throw new RefusedException(
-        "the state machine answers no queries; override query() in " + getClass().getName());
-  }
-
-  /**
-   * Returns what a remote client needs: {@code RemoteClient.builder(new Stock().service())}.
-   *
-   * @throws IllegalArgumentException if one of the types is not supported
-   */
-  public Service<C, R, Object> service() {
-    return types().service();
-  }
-
-  /**
-   * Returns the {@linkplain #service() service} with the type of its events.
-   *
-   * @throws IllegalArgumentException if the events have another {@linkplain #eventType type}
-   */
-  @SuppressWarnings("unchecked") // the class is checked
-  public <E> Service<C, R, E> service(Class<E> events) {
-    if (!events.isAssignableFrom(eventType())) {
-      throw new IllegalArgumentException(
-          "the events are of "
-              + eventType().getName()
-              + ", not of "
-              + events.getName()
-              + "; override eventType(), or pass that class");
-    }
-    return (Service<C, R, E>) service();
-  }
-
-  @Override
-  public Feed<Object> feed() {
-    return feed;
-  }
-
   @Override
   public Snapshot snapshot() {
-    return new MachineFields.Captured(this, types().state().capture(state()));
+    return types().state().capture(state());
   }
 
   @Override
@@ -338,20 +222,5 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
   @Override
   public long digest() {
     return StateComparison.digestIfSmall(types().state(), state());
-  }
-
-  final MachineTypes<S, C, R> types() {
-    MachineTypes<S, C, R> known = types;
-    if (known == null) {
-      known = MachineTypes.of(this);
-      types = known;
-    }
-    return known;
-  }
-
-  /** Lets a test see the events, and saves each of its many instances from examining the types. */
-  final void observe(MachineTypes<S, C, R> known, BiConsumer<String, Object> events) {
-    types = known;
-    onEvent = events;
   }
 }

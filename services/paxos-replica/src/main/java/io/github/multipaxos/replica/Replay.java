@@ -37,7 +37,8 @@ public final class Replay<S> {
     private final @Nullable Object command;
     private final Throwable exception;
 
-    Failure(Moment at, String call, @Nullable Object command, Throwable exception) {
+    /** Is called by the library. */
+    public Failure(Moment at, String call, @Nullable Object command, Throwable exception) {
       this.at = at;
       this.call = call;
       this.command = command;
@@ -85,7 +86,8 @@ public final class Replay<S> {
     private final @Nullable Object before;
     private final @Nullable Object after;
 
-    Change(Moment at, String cause, @Nullable Object before, @Nullable Object after) {
+    /** Is called by the library. */
+    public Change(Moment at, String cause, @Nullable Object before, @Nullable Object after) {
       this.at = at;
       this.cause = ValueText.quote(cause);
       this.before = before;
@@ -132,7 +134,8 @@ public final class Replay<S> {
   private final String report;
   private final List<Change> changes;
 
-  Replay(
+  /** Is called by the library. */
+  public Replay(
       Moment end,
       long commands,
       @Nullable Failure firstFailure,

@@ -13,7 +13,8 @@ public final class ReplayError extends AssertionError {
 
   private final transient Replay<?> replay;
 
-  ReplayError(Replay<?> replay, @Nullable Throwable cause) {
+  /** Is called by the library. */
+  public ReplayError(Replay<?> replay, @Nullable Throwable cause) {
     super(replay.toString(), cause);
     this.replay = replay;
   }

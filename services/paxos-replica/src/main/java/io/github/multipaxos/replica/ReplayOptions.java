@@ -1,6 +1,6 @@
 package io.github.multipaxos.replica;
 
-import io.github.multipaxos.replica.replay.ReplayPlan;
+import io.github.multipaxos.replica.run.ReplayPlan;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.Table;
 import java.util.Objects;

@@ -1,59 +1,26 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Consistency;
-import io.github.multipaxos.ErrorCodes;
-import io.github.multipaxos.NodeStatus;
-import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
-import io.github.multipaxos.client.envelope.Removal;
-import io.github.multipaxos.client.logic.ApplyFailure;
-import io.github.multipaxos.client.logic.Encodings;
-import io.github.multipaxos.client.logic.Trials;
+import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.host.warning.HostAccess;
-import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.port.CallSource;
-import io.github.multipaxos.replica.http.ReplicaCalls;
-import io.github.multipaxos.replica.migration.Migrator;
-import io.github.multipaxos.replica.outbox.Outbox;
-import io.github.multipaxos.replica.outbox.Outboxes;
-import io.github.multipaxos.replica.run.Runner;
-import io.github.multipaxos.replica.run.ServedMachine;
-import io.github.multipaxos.replica.types.MachineTypes;
-import io.github.multipaxos.replica.types.ReplicaAccess;
-import io.github.multipaxos.replica.types.UncopiedResult;
-import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.session.SessionLimits;
-import io.github.multipaxos.session.SessionReply;
-import io.github.multipaxos.session.SessionRequest;
-import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.development.DevelopmentSettings;
-import io.github.multipaxos.text.unused.StatusPort;
-import io.github.multipaxos.text.unused.UnusedSettings;
-import io.github.multipaxos.wrapper.Carried;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * This process's replica of a {@link TableMachine} or a {@link RecordMachine}. Thread-safe.
@@ -123,87 +90,11 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the command type
  * @param <R> the result type
  */
-public final class Replica<S, C, R> implements AutoCloseable {
-
-  private final ServedMachine<S, C, R> served;
-  private final Endpoint<C, R, Object> endpoint;
-  private final PaxosNode<SessionRequest<C>, SessionResponse<Object>> node;
-  private final Trials<C, SessionResponse<Object>> trials;
-  private final @Nullable PaxosHost host;
-  private final Outboxes outboxes = new Outboxes();
-  private final CallSource calls; // The status port refers to it only weakly.
-  private @Nullable PaxosClient<C, R, Object> client;
-  private volatile @Nullable ClientServer server;
-  private volatile @Nullable Settings unserved; // until serve(…) has used them
-  private volatile Runnable closeStatus = () -> {};
-  // The node asks for warnings as it starts.
-  private volatile Supplier<Optional<NodeStatus>> ownStatus = Optional::empty;
-  private volatile Optional<Migrator> migrator = Optional.empty();
-  private boolean isClosed;
-
-  @SuppressWarnings("unchecked") // what every endpoint runs; its clients throw the refusals
-  Replica(
-      ServedMachine<S, C, R> served,
-      SessionLimits limits,
-      Consumer<PaxosNode.Builder<?, ?>> options,
-      @Nullable PaxosHost host)
-      throws IOException {
-    this.served = served;
-    this.host = host;
-    var unused = served.machine().state(); // an initial state that cannot be stored fails here
-    Runner<S, C> runner = served.runner();
-    Supplier<List<NodeWarning>> warnings =
-        () -> {
-          List<String> due = served.tables().map(it -> it.outboxes().withRows()).orElse(List.of());
-          return Stream.of(
-                  runner.warnings().stream(),
-                  outboxes.warnings(ownStatus.get(), due).stream(),
-                  migrator.flatMap(Migrator::warning).stream())
-              .flatMap(it -> it)
-              .toList();
-        };
-    runner.limitResults(limits.maxResultBytes());
-    runner.setRunning(true);
-    try {
-      endpoint =
-          (Endpoint<C, R, Object>)
-              Endpoint.start(
-                  served.service(), served, limits, options.andThen(it -> it.warnings(warnings)));
-    } catch (IOException | RuntimeException | Error e) {
-      runner.setRunning(false);
-      throw e;
-    }
-    node = (PaxosNode<SessionRequest<C>, SessionResponse<Object>>) endpoint.node();
-    served.tables().ifPresent(it -> it.queries().offerRows(node));
-    served.tables().ifPresent(it -> it.tryTimersOn(node));
-    trials = new Trials<>(node, served.service(), served, request -> true);
-    ownStatus = () -> Optional.of(node.status());
-    migrator =
-        served
-            .tables()
-            .flatMap(it -> it.migrator(node, served::tryStep, step -> propose((C) step)));
-    if (served.migratesByItself()) {
-      migrator.ifPresent(node::whileLeading); // The task ends with the node.
-    }
-    calls =
-        new ReplicaCalls(
-            node,
-            served.typedResults(),
-            ReplicaAccess.get().convertersOf(served.machine()),
-            this::client);
-    if (served.tables().isPresent()) {
-      CallSource.add(node, calls);
-    }
-  }
-
-  /** Returns what proposes the steps of the migrations, if the machine has any. */
-  Optional<Migrator> migrator() {
-    return migrator;
-  }
+public interface Replica<S, C, R> extends AutoCloseable {
 
   /**
    * Starts a replica, and does not wait for the others. Members on other machines need TLS or a
-   * trusted network, so start those {@linkplain #start(RecordMachine, Settings) from settings}.
+   * trusted network, so start those {@linkplain #start(ReplicaMachine, Settings) from settings}.
    *
    * @param machine a new state machine
    * @param id this replica's id among the members
@@ -212,9 +103,9 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * @throws IOException if the directory or the port cannot be used
    * @throws IllegalArgumentException if an argument is invalid, or a type is not supported
    */
-  public static <S, C, R> Replica<S, C, R> start(
-      RecordMachine<S, C, R> machine, int id, String members, Path data) throws IOException {
-    return onHost(machine, it -> it.self(id).members(members).data(data));
+  static <S, C, R> Replica<S, C, R> start(
+      ReplicaMachine<S, C, R> machine, int id, String members, Path data) throws IOException {
+    return ReplicaHandle.start(machine, id, members, data);
   }
 
   /**
@@ -228,69 +119,19 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * @throws IOException if the directory or the port cannot be used
    * @throws IllegalArgumentException if a setting is invalid, or a type is not supported
    */
-  public static <S, C, R> Replica<S, C, R> start(RecordMachine<S, C, R> machine, Settings settings)
+  static <S, C, R> Replica<S, C, R> start(ReplicaMachine<S, C, R> machine, Settings settings)
       throws IOException {
-    return fromSettings(machine, settings, List.of(), /* servesAtOnce= */ true);
+    return ReplicaHandle.start(machine, settings);
   }
 
   /**
-   * Starts a replica like {@link #start(RecordMachine, Settings)}, and further groups of its host
-   * at the same time. Returns when all have started. If one cannot, none is left running.
+   * Returns a builder for a replica that has further groups or an authorizer, or that is a group of
+   * another host.
    *
-   * @throws IOException if a directory or a port cannot be used, or a restore fails
-   * @throws IllegalArgumentException also if the name of a group is invalid or given twice
+   * @param machine a new state machine
    */
-  public static <S, C, R> Replica<S, C, R> start(
-      RecordMachine<S, C, R> machine, Settings settings, FurtherGroup<?>... groups)
-      throws IOException {
-    return fromSettings(machine, settings, List.of(groups), /* servesAtOnce= */ true);
-  }
-
-  /**
-   * Starts a replica as a group of a host, or with a log and a transport of your choice.
-   *
-   * @param node such as {@code host.group("orders")}; it sets at least the id, the members, the log
-   *     and the transport
-   * @throws IOException if {@link PaxosNode.Builder#start} throws it
-   */
-  public static <S, C, R> Replica<S, C, R> start(
-      RecordMachine<S, C, R> machine, Consumer<PaxosNode.Builder<?, ?>> node) throws IOException {
-    return start(machine, SessionLimits.defaults(), node);
-  }
-
-  /**
-   * Starts a replica like {@link #start(RecordMachine, Consumer)}, with other limits for clients.
-   *
-   * @param limits the same on every member, for the life of the cluster
-   * @throws IOException if {@link PaxosNode.Builder#start} throws it
-   */
-  public static <S, C, R> Replica<S, C, R> start(
-      RecordMachine<S, C, R> machine, SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> node)
-      throws IOException {
-    return new Replica<>(wrap(machine), limits, node, null);
-  }
-
-  /**
-   * Starts a replica like {@link #start(RecordMachine, Settings)}, but leaves the port for clients
-   * closed until you call {@link #serve}.
-   *
-   * @throws IOException if the directory or a port cannot be used
-   */
-  public static <S, C, R> Replica<S, C, R> startWithoutServing(
-      RecordMachine<S, C, R> machine, Settings settings) throws IOException {
-    return fromSettings(machine, settings, List.of(), /* servesAtOnce= */ false);
-  }
-
-  /**
-   * Starts a replica and further groups like {@link #start(RecordMachine, Settings,
-   * FurtherGroup...)}, but leaves the port for clients closed until you call {@link #serve}.
-   *
-   * @throws IOException if a directory or a port cannot be used, or a restore fails
-   */
-  public static <S, C, R> Replica<S, C, R> startWithoutServing(
-      RecordMachine<S, C, R> machine, Settings settings, FurtherGroup<?>... groups)
-      throws IOException {
-    return fromSettings(machine, settings, List.of(groups), /* servesAtOnce= */ false);
+  static <S, C, R> Replica.Builder<S, C, R> builder(ReplicaMachine<S, C, R> machine) {
+    return ReplicaHandle.builder(machine);
   }
 
   /**
@@ -305,121 +146,16 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * @throws InterruptedException after an interrupt has closed the witness
    * @throws IllegalArgumentException if a setting is invalid, or is one of a fleet
    */
-  public static void runWitness(String name, Settings settings, String... groups)
+  static void runWitness(String name, Settings settings, String... groups)
       throws IOException, InterruptedException {
-    settings.refuse(
-        key -> key.startsWith("fleet."),
-        "is not for a witness, because a fleet has only full members; set %s and %s instead"
-            .formatted(settings.nameOf("id"), settings.nameOf("join-as")));
-    settings.refuse(
-        key -> key.equals(DevelopmentSettings.KEY) && DevelopmentSettings.isOn(settings),
-        "is not for a witness, because no member may join a member in development; remove it");
-    Consumer<String> log = AsyncLogger.of(Replica.class)::warn;
-    requirePlace(settings);
-    UnusedSettings.ofApplication(settings, log);
-    settings.warn(
-        "serve.listen"::equals, "has no effect, because a witness serves no clients", log);
-    WitnessHost.run(name, settings, List.of(groups));
-  }
-
-  private static void requirePlace(Settings settings) {
-    String peers = settings.has("join-as") ? "join-as" : "members";
-    boolean needsOnlyData = settings.has("fleet") || DevelopmentSettings.isOn(settings);
-    for (String key : needsOnlyData ? List.of("data") : List.of("id", peers, "data")) {
-      if (!settings.has(key)) {
-        throw new IllegalArgumentException(
-            "a replica needs the setting "
-                + settings.nameOf(key)
-                + "; the given ones are "
-                + settings.givenKeys().stream().map(settings::nameOf).toList());
-      }
-    }
-  }
-
-  private static <S, C, R> Replica<S, C, R> fromSettings(
-      RecordMachine<S, C, R> machine,
-      Settings settings,
-      List<FurtherGroup<?>> groups,
-      boolean servesAtOnce)
-      throws IOException {
-    Consumer<String> log = AsyncLogger.of(Replica.class)::warn;
-    requirePlace(settings);
-    if (DevelopmentSettings.isOn(settings)) {
-      DevelopmentSettings.check(settings); // before the port's own check asks for TLS
-    }
-    if (settings.has("serve.listen")) {
-      ClientServer.check(settings);
-    } else {
-      settings.refuse(
-          key -> key.startsWith("serve."),
-          "has no effect without " + settings.nameOf("serve.listen"));
-    }
-    UnusedSettings.ofApplication(settings, log);
-    settings.warn(
-        key -> key.matches("client\\.(ttl|grace|timeout)") && !settings.has("servers"),
-        "has no effect on a replica or its client(), unless your code passes it to ClientOptions.with",
-        log);
-    StatusPort.check(settings);
-    Map<String, FurtherGroup<?>> further = FurtherGroup.byName(groups);
-    ServedMachine<S, C, R> served = wrap(machine); // before a directory is made for bad types
-    PaxosHost host = PaxosHost.builder().cluster(machine.name()).settings(settings).start();
-    Runnable release = HostAccess.get().holdReadiness(host);
-    Runnable closeStatus = () -> {};
-    Replica<S, C, R> replica = null;
-    try {
-      closeStatus = StatusPort.ofHost(host, settings);
-      replica =
-          FurtherGroup.startAll(
-              host,
-              (name, main) -> new Replica<>(served, SessionLimits.defaults(), main, host),
-              further);
-      replica.unserved = settings;
-      if (servesAtOnce) {
-        replica.serve(port -> {});
-      }
-      replica.closeStatus = closeStatus;
-      release.run();
-      return replica;
-    } catch (IOException | RuntimeException | Error e) {
-      try {
-        if (replica != null) {
-          groups.forEach(it -> it.abandon(e));
-          replica.close();
-        }
-        host.close();
-      } finally {
-        closeStatus.run();
-      }
-      throw e;
-    }
-  }
-
-  private static <S, C, R> Replica<S, C, R> onHost(
-      RecordMachine<S, C, R> machine, Consumer<PaxosHost.Builder> options) throws IOException {
-    ServedMachine<S, C, R> served = wrap(machine); // before a directory is made for bad types
-    PaxosHost.Builder builder = PaxosHost.builder().cluster(machine.name());
-    options.accept(builder);
-    PaxosHost host = builder.start();
-    try {
-      return new Replica<>(served, SessionLimits.defaults(), host.main(), host);
-    } catch (IOException | RuntimeException | Error e) {
-      host.close();
-      throw e;
-    }
-  }
-
-  private static <S, C, R> ServedMachine<S, C, R> wrap(RecordMachine<S, C, R> machine) {
-    Objects.requireNonNull(machine, "a replica needs a state machine, which is null");
-    return new ServedMachine<>(machine, MachineTypes.of(machine));
+    ReplicaHandle.runWitness(name, settings, groups);
   }
 
   /**
    * Calls {@link #propose(Object, Duration)} with the {@linkplain
    * io.github.multipaxos.PaxosConfig#operationTimeout default timeout}.
    */
-  public CompletableFuture<R> propose(C command) {
-    return command == null ? noCommand() : resultOf(trials.propose(request(command)));
-  }
+  CompletableFuture<R> propose(C command);
 
   /**
    * Has every replica apply a command, and returns its result once a majority has it on disk. The
@@ -431,56 +167,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * That has the code {@code APPLY_FAILED} if {@code apply} of a {@link TableMachine} has thrown. A
    * command that is null or cannot be encoded is refused.
    */
-  public CompletableFuture<R> propose(C command, Duration timeout) {
-    return command == null ? noCommand() : resultOf(trials.propose(request(command), timeout));
-  }
-
-  /** Moves the replicated clock, which fires the timers that are due. */
-  CompletableFuture<?> tick() {
-    return node.propose(SessionRequest.tick());
-  }
-
-  /** Returns the time until the deadline of the state machine; empty if it has none. */
-  CompletableFuture<Optional<Long>> millisToDeadline() {
-    return node.read(
-        Consistency.LINEARIZABLE,
-        at ->
-            Optional.of(served.machine().nextDeadlineMillis())
-                .filter(it -> it != Timers.NONE)
-                .map(it -> it - at.timeMillis()));
-  }
-
-  private CompletableFuture<R> noCommand() {
-    return CompletableFuture.failedFuture(RefusedException.invalid("the command is null"));
-  }
-
-  private SessionRequest<C> request(C command) {
-    return SessionRequest.of(0, new SessionCommand.Plain<>(command));
-  }
-
-  /** Unlike {@code thenApply}, passes a failure on as it is, as the node and the clients do. */
-  @SuppressWarnings("unchecked") // a reply that is no refusal is what apply has returned
-  private CompletableFuture<R> resultOf(CompletableFuture<SessionResponse<Object>> response) {
-    CompletableFuture<R> result = response.newIncompleteFuture();
-    var unused =
-        response.handle(
-            (answer, failure) -> {
-              if (failure instanceof RejectedException it && it.code().equals(ErrorCodes.INVALID)) {
-                return result.completeExceptionally(Encodings.refusalOf(it));
-              } else if (failure != null) {
-                return result.completeExceptionally(failure);
-              }
-              Object reply = ((SessionReply.Applied<Object>) answer.reply()).result();
-              if (reply instanceof UncopiedResult uncopied) {
-                return result.completeExceptionally(uncopied.failure());
-              }
-              RuntimeException refusal = ApplyFailure.failureOf(reply);
-              return refusal != null
-                  ? result.completeExceptionally(refusal)
-                  : result.complete((R) (reply instanceof Carried typed ? typed.value() : reply));
-            });
-    return result;
-  }
+  CompletableFuture<R> propose(C command, Duration timeout);
 
   /**
    * Runs a query that sees every command acknowledged before the call, on any replica.
@@ -489,20 +176,14 @@ public final class Replica<S, C, R> implements AutoCloseable {
    *     returns are copied, so they may be parts of the state. A table leaves as a read-only
    *     version, at constant cost. A stream or an iterator is refused
    */
-  public <T> CompletableFuture<T> read(Function<? super S, ? extends T> query) {
-    return read(Consistency.LINEARIZABLE, query);
-  }
+  <T> CompletableFuture<T> read(Function<? super S, ? extends T> query);
 
   /** Runs a query like {@link #read(Function)}, at a level of your choice. */
-  public <T> CompletableFuture<T> read(Consistency level, Function<? super S, ? extends T> query) {
-    return node.read(level, at -> served.readTimed(query));
-  }
+  <T> CompletableFuture<T> read(Consistency level, Function<? super S, ? extends T> query);
 
   /** Runs a query like {@link #read(Function)}, at a level and with a timeout of your choice. */
-  public <T> CompletableFuture<T> read(
-      Consistency level, Function<? super S, ? extends T> query, Duration timeout) {
-    return node.read(level, at -> served.readTimed(query), timeout);
-  }
+  <T> CompletableFuture<T> read(
+      Consistency level, Function<? super S, ? extends T> query, Duration timeout);
 
   /**
    * Delivers the rows of an outbox to another system whenever this replica leads, in the order of
@@ -519,13 +200,8 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * @throws IllegalArgumentException if {@code outbox} does not return a declared outbox
    * @throws IllegalStateException if the table has a consumer on this replica already
    */
-  @SuppressWarnings("unchecked") // the codec of a TableMachine takes this command too
-  public <V> Registration deliver(
-      Function<? super S, ? extends Table<Long, V>> outbox, Delivery<V> consumer) {
-    Outbox.Source source = sourceOf(outbox);
-    return deliver(
-        outbox, lastKey -> (C) new Removal(source.storedName(), lastKey), consumer, 1000);
-  }
+  <V> Registration deliver(
+      Function<? super S, ? extends Table<Long, V>> outbox, Delivery<V> consumer);
 
   /**
    * Delivers like {@link #deliver(Function, Delivery)}, but has the application remove the rows.
@@ -541,107 +217,32 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * @throws IllegalArgumentException if {@code outbox} does not return a declared outbox
    * @throws IllegalStateException if the table has a consumer on this replica already
    */
-  public <V> Registration deliver(
+  <V> Registration deliver(
       Function<? super S, ? extends Table<Long, V>> outbox,
       LongFunction<? extends C> sent,
-      Delivery<V> consumer) {
-    Objects.requireNonNull(
-        sent, "deliver(…) needs a function that creates a command, which is null");
-    return deliver(outbox, sent, consumer, 100);
-  }
-
-  private Outbox.Source sourceOf(Function<? super S, ?> outbox) {
-    return served
-        .tables()
-        .orElseThrow(
-            () -> new IllegalArgumentException("an outbox is a Table, so it needs a TableMachine"))
-        .outboxes()
-        .find(outbox);
-  }
-
-  private <V> Registration deliver(
-      Function<? super S, ? extends Table<Long, V>> outbox,
-      LongFunction<? extends C> sent,
-      Delivery<V> consumer,
-      int maxRows) {
-    Objects.requireNonNull(consumer, "deliver(…) needs a consumer, which is null");
-    Outbox.Source source = sourceOf(outbox);
-    Supplier<Table<Long, V>> rows = () -> served.read(outbox);
-    Outbox.Node<V> access =
-        new Outbox.Node<>(
-            rows,
-            () -> node.read(Consistency.LOCAL, at -> new Outbox.Version<V>(rows.get(), at.slot())),
-            lastKey -> propose(sent.apply(lastKey)),
-            served.tables().orElseThrow()::nanos);
-    return outboxes.start(new Outbox<>(source, access, consumer, maxRows), node);
-  }
+      Delivery<V> consumer);
 
   /**
    * Returns this replica's client, which watches events, and retries commands in a session. It is
    * the same at every call, and is closed with the replica.
    */
-  public synchronized PaxosClient<C, R, Object> client() {
-    if (client == null) {
-      if (isClosed) {
-        throw new IllegalStateException("the replica is closed");
-      }
-      client = endpoint.client();
-    }
-    return client;
-  }
+  PaxosClient<C, R, Object> client();
 
   /**
    * Returns the {@linkplain #client() client} with the type of its events.
    *
    * @throws IllegalArgumentException if the events have another type
    */
-  @SuppressWarnings("unchecked") // service(…) checks the class
-  public <E> PaxosClient<C, R, E> client(Class<E> events) {
-    var unused = served.machine().service(events);
-    return (PaxosClient<C, R, E>) client();
-  }
+  <E> PaxosClient<C, R, E> client(Class<E> events);
 
   /**
-   * Opens the port for clients after {@link #startWithoutServing}, if the settings have {@code
-   * serve.listen}. The port is closed with the replica.
-   *
-   * <pre>{@code
-   * bank.serve(port -> port.authorizer(rules).add(savings.endpoint(), rules));
-   * }</pre>
-   *
-   * @param port adds what the settings cannot say: an authorizer, users, or further groups
-   * @throws IOException if the port cannot be used; the replica keeps running
-   * @throws IllegalStateException if the replica was started in another way, serves already, or is
-   *     closed
+   * Returns what a {@link ClientServer} serves, such as the {@linkplain Builder#port port} of
+   * another group.
    */
-  public synchronized void serve(Consumer<ClientServer.Builder<C>> port) throws IOException {
-    Settings settings = unserved;
-    if (isClosed) {
-      throw new IllegalStateException("the replica is closed");
-    } else if (settings == null) {
-      throw new IllegalStateException(
-          "this replica has no port left to open; start it with Replica.startWithoutServing, and call serve(…) once");
-    }
-    if (settings.has("serve.listen")) {
-      ClientServer.Builder<C> builder = ClientServer.builder(endpoint).settings(settings);
-      port.accept(builder);
-      server = builder.start();
-    }
-    unserved = null;
-  }
-
-  /**
-   * Returns what a {@link ClientServer} serves, such as the {@linkplain #serve port} of another
-   * group.
-   */
-  public Endpoint<C, R, Object> endpoint() {
-    return endpoint;
-  }
+  Endpoint<C, R, Object> endpoint();
 
   /** Returns the node, for its status, its members, its backups and its leader tasks. */
-  public PaxosNode<?, ?> node() {
-    return node;
-  }
+  PaxosNode<?, ?> node();
 
   /**
    * Returns the host whose main group this replica is. It can run locks and further groups, as in
@@ -649,22 +250,13 @@ public final class Replica<S, C, R> implements AutoCloseable {
    *
    * @throws IllegalStateException if the replica has not started a host of its own
    */
-  public PaxosHost host() {
-    if (host == null) {
-      throw new IllegalStateException(
-          "this replica has not started a host: it is a group of another, or one of a TestCluster."
-              + " Only a start from an id, members and a directory, or from settings, makes one");
-    }
-    return host;
-  }
+  PaxosHost host();
 
   /**
    * Returns a future that completes when the replica knows a leader and has caught up. A new
    * cluster waits for all its members.
    */
-  public CompletableFuture<Void> whenReady() {
-    return node.whenReady();
-  }
+  CompletableFuture<Void> whenReady();
 
   /**
    * Waits until the replica stops. Its threads do not keep the process alive.
@@ -675,35 +267,67 @@ public final class Replica<S, C, R> implements AutoCloseable {
    *
    * @return the reason of a failure; empty if it was closed
    */
-  public Optional<String> awaitStop() throws InterruptedException {
-    return node.awaitStop();
-  }
+  Optional<String> awaitStop() throws InterruptedException;
 
   /** Hands over the leadership and stops, together with all groups of its own {@link #host}. */
   @Override
-  public void close() {
-    PaxosClient<C, R, Object> open;
-    synchronized (this) {
-      isClosed = true;
-      open = client;
-    }
-    try {
-      if (open != null) {
-        open.close();
-      }
-      ClientServer port = server;
-      if (port != null) {
-        port.close();
-      }
-    } finally {
-      if (host == null) {
-        endpoint.close();
-      } else {
-        host.close();
-      }
-      served.runner().setRunning(false);
-      served.closeFiles();
-      closeStatus.run();
-    }
+  void close();
+
+  /**
+   * Configures and starts a replica. It needs {@link #settings} or {@link #node}.
+   *
+   * @param <S> the type of the state
+   * @param <C> the command type
+   * @param <R> the result type
+   */
+  interface Builder<S, C, R> {
+
+    /**
+     * Has the replica start a host of its own, with the settings of {@link
+     * Replica#start(ReplicaMachine, Settings)}.
+     */
+    Builder<S, C, R> settings(Settings settings);
+
+    /**
+     * Starts a further group of that host at the same time. If one group cannot start, none is left
+     * running.
+     */
+    Builder<S, C, R> group(FurtherGroup<?> group);
+
+    /**
+     * Sets who may do what on the port for clients, which the setting {@code serve.listen} opens.
+     */
+    Builder<S, C, R> authorizer(Authorizer<C> authorizer);
+
+    /**
+     * Adds to that port what the settings cannot say, such as users or further groups. It is called
+     * when all groups have started, and before the port opens.
+     *
+     * <pre>{@code
+     * builder.group(savings).port(it -> it.add(savings.get().endpoint(), rules));
+     * }</pre>
+     */
+    Builder<S, C, R> port(Consumer<ClientServer.Builder<C>> port);
+
+    /**
+     * Sets options of the node. Without {@link #settings}, these must include its id, members, log
+     * and transport, as {@code host.group("orders")} does.
+     */
+    Builder<S, C, R> node(Consumer<PaxosNode.Builder<?, ?>> node);
+
+    /**
+     * Sets the limits for clients, which must be the same on every member for the life of the
+     * cluster.
+     */
+    Builder<S, C, R> sessionLimits(SessionLimits limits);
+
+    /**
+     * Starts the replica and its further groups, and does not wait for the other members.
+     *
+     * @throws IOException if a directory or a port cannot be used, or a restore fails
+     * @throws IllegalArgumentException if a setting is invalid, a type is not supported, or the
+     *     name of a group is invalid or given twice
+     */
+    Replica<S, C, R> start() throws IOException;
   }
 }

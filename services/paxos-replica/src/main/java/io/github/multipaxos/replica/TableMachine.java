@@ -4,7 +4,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
-import io.github.multipaxos.replica.run.ServedMachine;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
@@ -13,16 +13,12 @@ import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.index.Index;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
-import io.github.multipaxos.wrapper.Adapters;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -59,9 +55,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In a unit test you can call {@code apply}, {@code query} and {@code onTime} yourself, but then
  * an exception in an override of {@code apply} undoes nothing.
- *
- * <p>A subclass cannot override {@code snapshot}, {@code restore}, {@code digest}, {@code onTime}
- * or {@code nextDeadlineMillis}.
  *
  * <p>You can add timers, events, an outbox or queries to a cluster that already has data. If an
  * existing command is to use them, that needs a new {@linkplain #newestCommandVersion command
@@ -179,21 +172,7 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the type of commands, and of the queries of clients
  * @param <R> the result type; {@code Object} if each request declares its own
  */
-// No method is final, because a proxy of a subclass could not pass it on to its target.
-public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
-
-  /** The methods that belong to the library, each with what a subclass does instead. */
-  private static final Map<String, String> RESERVED =
-      Map.of(
-          "snapshot[]", "the library saves the tables",
-          "restore[class java.io.InputStream]", "convert old rows with declareMigration()",
-          "digest[]", "the library hashes the tables",
-          "onTime[class io.github.multipaxos.Moment]", "pass a handler to onDue()",
-          "nextDeadlineMillis[]", "the library knows the Deadlines of the state");
-
-  static {
-    Adapters.register(TableMachine.class, it -> simulated((TableMachine<?, ?, ?>) it));
-  }
+public abstract non-sealed class TableMachine<S, C, R> extends ReplicaMachine<S, C, R> {
 
   private record Migrated<S>(int version, Function<? super S, ?> table) {}
 
@@ -204,24 +183,8 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   private final transient List<Migrated<S>> migrations = new ArrayList<>();
   private transient @Nullable Transactions<S> transactions;
 
-  /**
-   * Creates a state machine with an empty state.
-   *
-   * @throws IllegalArgumentException if the subclass overrides a method that belongs to the library
-   */
-  protected TableMachine() {
-    for (Class<?> type = getClass(); type != TableMachine.class; type = type.getSuperclass()) {
-      // The subclass that a framework generates overrides every method, and only passes it on.
-      for (Method method : type.isSynthetic() ? new Method[0] : type.getDeclaredMethods()) {
-        String wayOut = RESERVED.get(method.getName() + List.of(method.getParameterTypes()));
-        if (wayOut != null && !method.isSynthetic()) {
-          throw new IllegalArgumentException(
-              "%s is a TableMachine, and must not override %s(); remove the method: %s"
-                  .formatted(type.getName(), method.getName(), wayOut));
-        }
-      }
-    }
-  }
+  /** Creates a state machine with an empty state. */
+  protected TableMachine() {}
 
   /**
    * Applies a command to the {@linkplain #state state}, on every replica. The new state and the
@@ -379,7 +342,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
                 .declare(
                     version,
                     table.apply(it.store().state()),
-                    (Migration<Object, Object>) function));
+                    ((Migration<Object, Object>) function)::migrate));
   }
 
   /**
@@ -420,39 +383,32 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
     return transactions().store().state();
   }
 
-  /** Always throws, because the library owns the state. */
-  @Override
-  protected void setState(S next) {
-    throw new UnsupportedOperationException(
-        "the state of a TableMachine cannot be replaced; keep a single value in a Cell, and set it");
-  }
-
   /** Fires the timers that are due. */
   @Override
-  public void onTime(Moment at) {
-    transactions().fireTimers(at);
+  public final void onTime(Moment at) {
+    ofTarget().fireTimers(at);
   }
 
   @Override
-  public long nextDeadlineMillis() {
-    return transactions().nextDeadlineMillis();
+  public final long nextDeadlineMillis() {
+    return ofTarget().nextDeadlineMillis();
   }
 
   /** Keeps a version of the state, at a cost that does not depend on its size. */
   @Override
-  public Snapshot snapshot() {
-    return transactions().snapshot();
+  public final Snapshot snapshot() {
+    return ofTarget().snapshot();
   }
 
   @Override
-  public void restore(InputStream in) throws IOException {
-    transactions().store().restore(in);
+  public final void restore(InputStream in) throws IOException {
+    ofTarget().store().restore(in);
   }
 
   /** Returns the sum of the hashes of all rows, which every change keeps up to date. */
   @Override
-  public long digest() {
-    return transactions().store().digest();
+  public final long digest() {
+    return ofTarget().store().digest();
   }
 
   /** Returns the stored names of the outboxes. It leaves the state alone, so any thread may ask. */
@@ -475,10 +431,6 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
         .toList();
   }
 
-  private static <S, C, R> ServedMachine<S, C, R> simulated(TableMachine<S, C, R> machine) {
-    return ServedMachine.simulated(machine, machine.types());
-  }
-
   private Transactions<S> transactions() {
     if (transactions
         == null) { // not in the constructor, where converters() could not use its fields
@@ -490,5 +442,10 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
       declarations.remove(0);
     }
     return transactions;
+  }
+
+  /** The final methods also run on a proxy, whose own fields are empty. */
+  private Transactions<S> ofTarget() {
+    return ((TableMachine<S, C, R>) libraryAccess().machine()).transactions();
   }
 }

@@ -1,34 +1,14 @@
 package io.github.multipaxos.replica;
 
-import io.github.multipaxos.Consistency;
-import io.github.multipaxos.MembershipEdit;
-import io.github.multipaxos.Moment;
-import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.replica.check.CheckedMachine;
-import io.github.multipaxos.replica.check.MigrationRehearsal;
-import io.github.multipaxos.replica.check.SavedReleases;
-import io.github.multipaxos.replica.replay.ReplayedNodes;
-import io.github.multipaxos.replica.replay.Replayer;
-import io.github.multipaxos.replica.types.MachineTypes;
-import io.github.multipaxos.session.SessionLimits;
-import io.github.multipaxos.testkit.cluster.ClusterFixture;
-import io.github.multipaxos.testkit.replay.TestLog;
-import java.io.IOException;
+import io.github.multipaxos.replica.check.CheckedCluster;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Three replicas in the process of a test, with logs and a network in memory. It needs {@code
@@ -74,130 +54,19 @@ import org.slf4j.Logger;
  * @param <C> the command type
  * @param <R> the result type
  */
-public final class TestCluster<S, C, R> implements AutoCloseable {
+public interface TestCluster<S, C, R> extends AutoCloseable {
 
   /** The code of the failures that the checks cause. */
-  public static final String CHECK_FAILED = "CHECK_FAILED";
-
-  private static final Logger LOG = AsyncLogger.of(TestCluster.class);
-  private static final int SIZE = 3;
-  private static final int MAX_TICKS = 200;
-
-  /** Stands for replicas that support every version, and raise it only on request. */
-  private static final int HELD = Integer.MAX_VALUE;
-
-  private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
-  private final ClusterFixture<Replica<S, C, R>> nodes;
-  private final @Nullable Replay<S> replay;
-  private final Supplier<? extends RecordMachine<S, C, R>> machines;
-
-  /** Runs on real time, like the timers of the application that is tested. */
-  private static final class Nodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
-    private final Supplier<? extends RecordMachine<S, C, R>> machines;
-    private final AtomicReference<@Nullable String> problem;
-    private final AtomicInteger maxVersion;
-
-    Nodes(
-        Supplier<? extends RecordMachine<S, C, R>> machines,
-        AtomicReference<@Nullable String> problem,
-        AtomicInteger maxVersion) {
-      super("memory", null);
-      this.machines = machines;
-      this.problem = problem;
-      this.maxVersion = maxVersion;
-    }
-
-    /** Keeps the verifier from loading the test kit before its absence can be explained. */
-    static <S, C, R> ClusterFixture<Replica<S, C, R>> create(
-        Supplier<? extends RecordMachine<S, C, R>> machines,
-        AtomicReference<@Nullable String> problem,
-        AtomicInteger maxVersion) {
-      return new Nodes<>(machines, problem, maxVersion);
-    }
-
-    @Override
-    protected Replica<S, C, R> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
-        throws IOException {
-      RecordMachine<S, C, R> machine = machines.get();
-      var checked =
-          new CheckedMachine<>(
-              machine, MachineTypes.of(machine), machines, problem, maxVersion.get());
-      boolean isHeld = maxVersion.get() == HELD;
-      return checked.startInTest(
-          SessionLimits.defaults(),
-          place.andThen(
-              it ->
-                  it.config(
-                      isHeld ? ReplayedNodes.WITHOUT_UPGRADES : ReplayedNodes.WITHOUT_SNAPSHOTS)));
-    }
-
-    @Override
-    protected PaxosNode<?, ?> nodeOf(Replica<S, C, R> member) {
-      return member.node();
-    }
-  }
-
-  private TestCluster(Supplier<? extends RecordMachine<S, C, R>> machines, OptionalInt wanted) {
-    this.machines = machines;
-    RecordMachine<S, C, R> sample = machines.get();
-    int oldest = sample.oldestCommandVersion();
-    int newest = sample.newestCommandVersion();
-    int version = wanted.orElse(newest);
-    if (wanted.isPresent() && (version < oldest || version > newest)) {
-      throw new IllegalArgumentException(
-          "the state machine has no command version "
-              + version
-              + "; choose one from "
-              + oldest
-              + " to "
-              + newest
-              + (version < 1 || version > newest
-                  ? ", or raise newestCommandVersion()"
-                  : ", since oldestCommandVersion() gives up the earlier ones"));
-    }
-    AtomicInteger maxVersion = new AtomicInteger(version);
-    nodes = Nodes.create(machines, problem, maxVersion);
-    replay = null;
-    try {
-      nodes.found(SIZE);
-      if (version > first().node().commandVersion()) {
-        upgrade();
-      }
-      if (version < newest) { // The replicas have posed as an older release.
-        maxVersion.set(HELD);
-        for (int id : List.copyOf(nodes.ids())) {
-          nodes.stop(id);
-          nodes.start(id);
-          replica(id).millisToDeadline().join();
-        }
-      }
-      var unused =
-          new MigrationRehearsal(this::first, Replica::migrator)
-              .run(() -> {}); // The tables are empty.
-    } catch (RuntimeException | Error e) {
-      nodes.close();
-      throw e;
-    }
-  }
-
-  private TestCluster(
-      ClusterFixture<Replica<S, C, R>> started,
-      Replay<S> replay,
-      Supplier<? extends RecordMachine<S, C, R>> machines) {
-    this.machines = machines;
-    this.nodes = started;
-    this.replay = replay;
-  }
+  String CHECK_FAILED = "CHECK_FAILED";
 
   /**
    * Starts the replicas 1, 2 and 3 at the newest command version, and waits until they are ready.
    *
    * @param machines creates a new state machine at each call, of which there are many
    */
-  public static <S, C, R> TestCluster<S, C, R> start(
-      Supplier<? extends RecordMachine<S, C, R>> machines) {
-    requireTestKit();
-    return new TestCluster<>(machines, OptionalInt.empty());
+  static <S, C, R> TestCluster<S, C, R> start(
+      Supplier<? extends ReplicaMachine<S, C, R>> machines) {
+    return CheckedCluster.start(machines);
   }
 
   /**
@@ -205,10 +74,9 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    *
    * @throws IllegalArgumentException if the state machine has no such version
    */
-  public static <S, C, R> TestCluster<S, C, R> start(
-      Supplier<? extends RecordMachine<S, C, R>> machines, int commandVersion) {
-    requireTestKit();
-    return new TestCluster<>(machines, OptionalInt.of(commandVersion));
+  static <S, C, R> TestCluster<S, C, R> start(
+      Supplier<? extends ReplicaMachine<S, C, R>> machines, int commandVersion) {
+    return CheckedCluster.start(machines, commandVersion);
   }
 
   /**
@@ -239,8 +107,8 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * @throws UncheckedIOException if the source is missing or damaged, has the format of another
    *     release of the library, or has a store on disk
    */
-  public static <S, C, R> TestCluster<S, C, R> from(
-      Path source, Supplier<? extends RecordMachine<S, C, R>> machines) {
+  static <S, C, R> TestCluster<S, C, R> from(
+      Path source, Supplier<? extends ReplicaMachine<S, C, R>> machines) {
     return from(source, machines, ReplayOptions.defaults());
   }
 
@@ -249,18 +117,10 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    *
    * @throws IllegalArgumentException if the replay is to stop at a slot that the data does not have
    */
-  public static <S, C, R> TestCluster<S, C, R> from(
-      Path source, Supplier<? extends RecordMachine<S, C, R>> machines, ReplayOptions options) {
-    Objects.requireNonNull(source, "from(…) needs a backup or a directory, which is null");
+  static <S, C, R> TestCluster<S, C, R> from(
+      Path source, Supplier<? extends ReplicaMachine<S, C, R>> machines, ReplayOptions options) {
     Objects.requireNonNull(options, "from(…) needs options, which are null");
-    requireTestKit();
-    try {
-      Replayer.Outcome<S> done = Replayer.replay(source, machines, options.plan(), SIZE);
-      return new TestCluster<>(
-          ReplayedNodes.start(done, machines, options.plan()), done.replay(), machines);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e.getMessage(), e);
-    }
+    return CheckedCluster.from(source, machines, options.plan());
   }
 
   /**
@@ -286,16 +146,9 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * @throws UncheckedIOException if the directory is missing or has no release, or if a file is
    *     damaged, is no release, or has the format of a later release of the library
    */
-  public static <S, C, R> List<String> checkReleases(
-      Path directory, Supplier<? extends RecordMachine<S, C, R>> machines) {
-    Objects.requireNonNull(directory, "checkReleases(…) needs a directory, which is null");
-    Objects.requireNonNull(machines, "checkReleases(…) needs state machines, which are null");
-    requireTestKit();
-    try {
-      return new SavedReleases<S, C, R>(machines, LOG::warn).checkAll(directory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e.getMessage(), e);
-    }
+  static <S, C, R> List<String> checkReleases(
+      Path directory, Supplier<? extends ReplicaMachine<S, C, R>> machines) {
+    return CheckedCluster.checkReleases(directory, machines);
   }
 
   /**
@@ -314,57 +167,21 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    *     snapshots or an erasure have replaced a part of its log
    * @throws UncheckedIOException if the file cannot be written, or exists and is no intact release
    */
-  public void saveRelease(Path file) {
-    Objects.requireNonNull(file, "saveRelease(…) needs a file, which is null");
-    if (replay != null) {
-      throw new IllegalStateException(
-          "this cluster has the data of production; save the release of one from TestCluster.start(…)");
-    }
-    requireNoProblem();
-    try {
-      new SavedReleases<S, C, R>(machines, LOG::warn).save(file, () -> logFor(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e.getMessage(), e);
-    }
-  }
-
-  private TestLog logFor(Path file) {
-    first().tick().join(); // A member announces its names before its first command.
-    long last = first().node().read(Consistency.LINEARIZABLE, Moment::slot).join();
-    return TestLog.of(file, nodes.ids().stream().map(nodes::disk).toList(), last);
-  }
-
-  private static void requireTestKit() {
-    try {
-      Class.forName("io.github.multipaxos.testkit.cluster.ClusterFixture");
-    } catch (ClassNotFoundException e) {
-      throw new IllegalStateException(
-          "TestCluster needs io.github.multipaxos:paxos-testkit; add it with the scope test", e);
-    }
-  }
+  void saveRelease(Path file);
 
   /**
    * Returns what {@link #from} has found in the data.
    *
    * @throws IllegalStateException if the cluster has started without data
    */
-  public Replay<S> replay() {
-    if (replay == null) {
-      throw new IllegalStateException("nothing was replayed; use TestCluster.from(…) for that");
-    }
-    return replay;
-  }
+  Replay<S> replay();
 
   /**
    * Raises the command version to the newest one of the state machine, as a deployment on all
    * members does. Only a cluster {@linkplain #from from data} or {@linkplain #start(Supplier, int)
    * at an older version} needs that. All replicas must run.
    */
-  public void upgrade() {
-    first().node().changeMembers(MembershipEdit::upgrade).join();
-    // A replica has the version once it has applied the change.
-    nodes.ids().forEach(id -> replica(id).millisToDeadline().join());
-  }
+  void upgrade();
 
   /**
    * Runs the {@linkplain TableMachine#declareMigration migrations} of the active command version to
@@ -374,9 +191,7 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * @throws AssertionError if the function of a migration throws; the message names the row
    * @throws IllegalStateException if none is due, and one waits for {@link #upgrade}
    */
-  public void finishMigrations() {
-    finishMigrations(() -> {});
-  }
+  void finishMigrations();
 
   /**
    * Runs the migrations like {@link #finishMigrations()}, and lets the test work on the half
@@ -388,77 +203,38 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    *     for each row, and a larger one about 100 steps, or more if those would change over 1 MiB
    *     each
    */
-  public void finishMigrations(Runnable betweenSteps) {
-    Objects.requireNonNull(betweenSteps, "finishMigrations(…) needs a task, which is null");
-    MigrationRehearsal rehearsal = new MigrationRehearsal(this::first, Replica::migrator);
-    if (!rehearsal.run(betweenSteps)) {
-      rehearsal.requireNoneWaits();
-    }
-  }
+  void finishMigrations(Runnable betweenSteps);
 
   /** Returns a running replica, to pass to the code under test. */
-  public Replica<S, C, R> replica(int id) {
-    return nodes.member(id);
-  }
+  Replica<S, C, R> replica(int id);
 
   /** {@linkplain Replica#propose(Object) Proposes} on the running replica with the lowest id. */
-  public CompletableFuture<R> propose(C command) {
-    return first().propose(command);
-  }
+  CompletableFuture<R> propose(C command);
 
   /** {@linkplain Replica#read(Function) Reads} on the running replica with the lowest id. */
-  public <T> CompletableFuture<T> read(Function<? super S, ? extends T> query) {
-    return first().read(query);
-  }
-
-  private Replica<S, C, R> first() {
-    return replica(nodes.runningIds().stream().findFirst().orElse(1));
-  }
+  <T> CompletableFuture<T> read(Function<? super S, ? extends T> query);
 
   /** Cuts the power of a replica. Records that its log has not synced are lost. */
-  public void kill(int id) {
-    nodes.kill(id);
-  }
+  void kill(int id);
 
   /**
    * Starts a killed replica again, with a new state machine and with what its disk has kept.
    *
    * <p>It is a new {@link Replica}, so register its deliveries and leader tasks again.
    */
-  public void restart(int id) {
-    if (!nodes.ids().contains(id)) {
-      throw new IllegalArgumentException("the replicas are " + nodes.ids() + ", not " + id);
-    }
-    nodes.start(id);
-  }
+  void restart(int id);
 
   /** Cuts all links of a replica, which keeps running. */
-  public void isolate(int id) {
-    nodes.isolate(id);
-  }
+  void isolate(int id);
 
   /** Restores all links. */
-  public void heal() {
-    nodes.heal();
-  }
+  void heal();
 
   /**
    * Sets the wall clocks forward, and waits until the timers that are then due have fired. The
    * running replica with the lowest id must reach a majority.
    */
-  public void advanceTime(Duration duration) {
-    nodes.stepClocks(duration);
-    // The leader learns the clocks from this read. Without a deadline, a real cluster sleeps on.
-    boolean isDue = first().millisToDeadline().join().isPresent();
-    for (int ticks = 0; isDue; ticks++) {
-      if (ticks == MAX_TICKS) {
-        throw new AssertionError(
-            "nextDeadlineMillis() stays due. In a RecordMachine, override onTime(), and poll the timers there in a loop. In a TableMachine, a handler keeps scheduling a timer that is due, or more than 200,000 are due at once");
-      }
-      first().tick().join();
-      isDue = first().millisToDeadline().join().filter(it -> it <= 0).isPresent();
-    }
-  }
+  void advanceTime(Duration duration);
 
   /**
    * Stops all replicas.
@@ -466,14 +242,5 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * @throws AssertionError if a check has failed
    */
   @Override
-  public void close() {
-    nodes.close();
-    requireNoProblem();
-  }
-
-  private void requireNoProblem() {
-    if (problem.get() != null) {
-      throw new AssertionError(problem.get());
-    }
-  }
+  void close();
 }

@@ -79,13 +79,13 @@ class ChangedQueriesTest {
     record Find(@DefaultValue("2") int limit) implements Request, Nothing {}
   }
 
-  static List<Supplier<RecordMachine<?, ?, ?>>> releases() {
+  static List<Supplier<ReplicaMachine<?, ?, ?>>> releases() {
     return List.of(Without::new, Wider::new);
   }
 
   @ParameterizedTest
   @MethodSource("releases")
-  void aLoggedQueryIsRefusedWithARemedyThatWorks(Supplier<RecordMachine<?, ?, ?>> next) {
+  void aLoggedQueryIsRefusedWithARemedyThatWorks(Supplier<ReplicaMachine<?, ?, ?>> next) {
     try (var cluster = new DrivenReplicas(3, First::new)) {
       assertThatThrownBy(() -> cluster.propose(1, new First.Search(1)))
           .hasCauseInstanceOf(RefusedException.class);
@@ -114,7 +114,7 @@ class ChangedQueriesTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void aChangedQueryDoesNotEnterTheLogDuringTheDeployment(Supplier<RecordMachine<?, ?, ?>> next) {
+  void aChangedQueryDoesNotEnterTheLogDuringTheDeployment(Supplier<ReplicaMachine<?, ?, ?>> next) {
     try (var cluster = new DrivenReplicas(3, First::new)) {
       cluster.start(3, next);
       cluster.rest();

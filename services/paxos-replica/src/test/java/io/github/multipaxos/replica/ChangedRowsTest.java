@@ -243,7 +243,7 @@ class ChangedRowsTest {
   @ParameterizedTest
   @ValueSource(ints = {14, 15})
   void aRightReleaseIsRolledBackAndDeployedWithSnapshots(int level) {
-    Supplier<RecordMachine<?, ?, ?>> next = () -> new Next("");
+    Supplier<ReplicaMachine<?, ?, ?>> next = () -> new Next("");
     try (var cluster = DrivenReplicas.atLevel(level, 3, First::new)) {
       // A member that restores its sums must have those of one that has followed every change.
       List.of("eve", "clear", "ann", "ann", "ann", "ann").forEach(it -> cluster.propose(2, it));

@@ -163,7 +163,7 @@ class ChangedTablesTest {
     DEFAULT,
     DISCARD;
 
-    Supplier<RecordMachine<?, ?, ?>> release(boolean isWrong) {
+    Supplier<ReplicaMachine<?, ?, ?>> release(boolean isWrong) {
       return () -> {
         Users<?> machine =
             switch (this) {

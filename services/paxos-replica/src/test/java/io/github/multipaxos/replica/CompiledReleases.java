@@ -56,8 +56,8 @@ final class CompiledReleases implements AutoCloseable {
     }
   }
 
-  RecordMachine<?, ?, ?> machine(String name) {
-    return (RecordMachine<?, ?, ?>) create(name);
+  ReplicaMachine<?, ?, ?> machine(String name) {
+    return (ReplicaMachine<?, ?, ?>) create(name);
   }
 
   /** Restarts members with a release, and returns why one of them refuses it, or else null. */

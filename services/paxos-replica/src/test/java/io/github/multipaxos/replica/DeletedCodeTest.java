@@ -30,6 +30,7 @@ import io.github.multipaxos.replica.JobReleases.Migrating;
 import io.github.multipaxos.replica.JobReleases.Raised;
 import io.github.multipaxos.replica.JobReleases.Renamed;
 import io.github.multipaxos.replica.JobReleases.WithoutOldest;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
@@ -59,7 +60,7 @@ class DeletedCodeTest {
   @TempDir private Path root;
 
   private static String failureOf(
-      DrivenReplicas cluster, int id, Supplier<RecordMachine<?, ?, ?>> release) {
+      DrivenReplicas cluster, int id, Supplier<ReplicaMachine<?, ?, ?>> release) {
     deploy(cluster, release, id);
     assertThat(cluster.failed()).containsExactly(id);
     return cluster.failure(id).orElseThrow();
@@ -227,7 +228,8 @@ class DeletedCodeTest {
 
       assertThat(cluster.propose(3, 2L)).isEqualTo(2);
       assertThat(cluster.<Migrating.State>replica(3).read(Migrating.State::jobs).join()).isEmpty();
-      assertThat(cluster.replica(3).migrator().orElseThrow().migrations().due(2)).isEmpty();
+      assertThat(ReplicaHandle.of(cluster.replica(3)).migrator().orElseThrow().migrations().due(2))
+          .isEmpty();
       assertThat(cluster.failed()).isEmpty();
     }
   }
@@ -403,7 +405,9 @@ class DeletedCodeTest {
     try (var replica = develop(new Migrating(), "data")) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> replica.migrator().orElseThrow().migrations().due(2).isEmpty());
+          .until(
+              () ->
+                  ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
     }
 
     try (var replica = develop(new Deleted(), "data");
@@ -442,15 +446,16 @@ class DeletedCodeTest {
 
   private static Replica<?, Long, Integer> startRestored(JobReleases.Jobs<?> machine, Path data)
       throws IOException {
-    return Replica.start(
-        machine,
-        it ->
-            ClusterFixture.alone(it)
-                .cluster("restored")
-                .self(2)
-                .members("2=127.0.0.1:7001")
-                .log(FileLog.in(data))
-                .existing());
+    return Replica.builder(machine)
+        .node(
+            it ->
+                ClusterFixture.alone(it)
+                    .cluster("restored")
+                    .self(2)
+                    .members("2=127.0.0.1:7001")
+                    .log(FileLog.in(data))
+                    .existing())
+        .start();
   }
 
   @Test
@@ -461,7 +466,9 @@ class DeletedCodeTest {
     try (var replica = develop(new Migrating(), "data")) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> replica.migrator().orElseThrow().migrations().due(2).isEmpty());
+          .until(
+              () ->
+                  ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
     }
     Path data = root.resolve("data");
 

@@ -155,18 +155,24 @@ class DevelopmentTest {
   @Test
   void opensTheDirectoryOfANodeWithoutAHostOnlyAsItWasFounded() throws IOException {
     Path data = root.resolve("data");
-    try (var replica = Replica.start(new Visits(1), it -> it.development().log(FileLog.in(data)))) {
+    try (var replica =
+        Replica.builder(new Visits(1)).node(it -> it.development().log(FileLog.in(data))).start()) {
       replica.propose("ann", Duration.ofMinutes(1)).join();
     }
 
     assertThatIOException()
         .isThrownBy(
             () ->
-                Replica.start(new Visits(1), it -> ClusterFixture.alone(it).log(FileLog.in(data))))
+                Replica.builder(new Visits(1))
+                    .node(it -> ClusterFixture.alone(it).log(FileLog.in(data)))
+                    .start())
         .withMessageContaining("was founded with development=true");
     assertThatIllegalArgumentException()
         .isThrownBy(
-            () -> Replica.start(new Visits(1), it -> ClusterFixture.alone(it).development()))
+            () ->
+                Replica.builder(new Visits(1))
+                    .node(it -> ClusterFixture.alone(it).development())
+                    .start())
         .withMessageContaining("contradicts self(…), members(…)");
     assertThat(visit(10, "data")).isEqualTo(11);
   }
@@ -186,14 +192,15 @@ class DevelopmentTest {
         .isThrownBy(() -> start(new Visits(1), "restored"))
         .withMessageContaining("was founded without development=true");
     try (var replica =
-        Replica.start(
-            new Visits(1),
-            it ->
-                ClusterFixture.alone(it)
-                    .self(2)
-                    .members("2=127.0.0.1:7001")
-                    .log(FileLog.in(restored))
-                    .existing())) {
+        Replica.builder(new Visits(1))
+            .node(
+                it ->
+                    ClusterFixture.alone(it)
+                        .self(2)
+                        .members("2=127.0.0.1:7001")
+                        .log(FileLog.in(restored))
+                        .existing())
+            .start()) {
       assertThat(replica.propose("ann", Duration.ofMinutes(1)).join()).isEqualTo(2);
       assertThat(replica.node().warnings()).isEmpty();
     }

@@ -7,6 +7,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.protocol.step.SafetyViolation;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
@@ -45,21 +46,25 @@ final class DrivenReplicas implements AutoCloseable {
   private final Map<Integer, ServedMachine<?, ?, ?>> machines = new HashMap<>();
   private final Map<Integer, String> failedStarts = new TreeMap<>();
 
-  DrivenReplicas(int size, Supplier<RecordMachine<?, ?, ?>> release) {
+  DrivenReplicas(int size, Supplier<ReplicaMachine<?, ?, ?>> release) {
     this(size, release, Map.of());
   }
 
-  DrivenReplicas(int size, Supplier<RecordMachine<?, ?, ?>> release, Map<String, String> settings) {
+  DrivenReplicas(
+      int size, Supplier<ReplicaMachine<?, ?, ?>> release, Map<String, String> settings) {
     this(size, release, settings, Versions.NEWEST_LEVEL);
   }
 
   /** Returns replicas that support only the features up to a level. */
-  static DrivenReplicas atLevel(int level, int size, Supplier<RecordMachine<?, ?, ?>> release) {
+  static DrivenReplicas atLevel(int level, int size, Supplier<ReplicaMachine<?, ?, ?>> release) {
     return new DrivenReplicas(size, release, Map.of(), level);
   }
 
   private DrivenReplicas(
-      int size, Supplier<RecordMachine<?, ?, ?>> release, Map<String, String> settings, int level) {
+      int size,
+      Supplier<ReplicaMachine<?, ?, ?>> release,
+      Map<String, String> settings,
+      int level) {
     driver.serveAt(Levels.upTo(level));
     this.size = size;
     this.settings = settings;
@@ -71,16 +76,16 @@ final class DrivenReplicas implements AutoCloseable {
   }
 
   /** Starts a member, after killing it if it runs. Member 2 has its tables in the heap. */
-  void start(int id, Supplier<RecordMachine<?, ?, ?>> release) {
+  void start(int id, Supplier<ReplicaMachine<?, ?, ?>> release) {
     start(id, release, Map.of());
   }
 
   /** Starts a member with further settings. Only the test proposes the steps of migrations. */
-  void start(int id, Supplier<RecordMachine<?, ?, ?>> release, Map<String, String> further) {
+  void start(int id, Supplier<ReplicaMachine<?, ?, ?>> release, Map<String, String> further) {
     Map<String, String> all = new HashMap<>(settings);
     all.putAll(further);
     kill(id);
-    RecordMachine<?, ?, ?> machine = release.get();
+    ReplicaMachine<?, ?, ?> machine = release.get();
     if (machine instanceof TableMachine<?, ?, ?> tables && id != 2) {
       Stores.place(Transactions.of(tables).store());
     }
@@ -93,7 +98,7 @@ final class DrivenReplicas implements AutoCloseable {
         };
     try {
       ServedMachine<?, ?, ?> served = served(machine);
-      replicas.put(id, served.startInTest(SessionLimits.defaults(), place));
+      replicas.put(id, ReplicaHandle.startInTest(served, SessionLimits.defaults(), place));
       machines.put(id, served);
     } catch (IOException e) {
       kill(id);
@@ -131,7 +136,7 @@ final class DrivenReplicas implements AutoCloseable {
     return processes.get(id);
   }
 
-  private static <S, C, R> ServedMachine<S, C, R> served(RecordMachine<S, C, R> machine) {
+  private static <S, C, R> ServedMachine<S, C, R> served(ReplicaMachine<S, C, R> machine) {
     return new ServedMachine<>(machine, MachineTypes.of(machine));
   }
 

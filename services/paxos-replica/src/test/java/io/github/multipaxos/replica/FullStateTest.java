@@ -396,7 +396,7 @@ class FullStateTest {
   void aClientIsRejectedAndGoesOnInItsSession() throws IOException {
     Consumer<PaxosNode.Builder<?, ?>> alone =
         node -> ClusterFixture.alone(node).settings(Settings.of(LIMIT));
-    try (var replica = Replica.start(new Scripted(SCRIPT), alone)) {
+    try (var replica = Replica.builder(new Scripted(SCRIPT)).node(alone).start()) {
       replica.whenReady().join();
       replica.client().exec("a").join();
       replica.client().exec("b").join();

@@ -11,6 +11,7 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.replica.MigratedJobs.Delete;
 import io.github.multipaxos.replica.MigratedJobs.Fill;
 import io.github.multipaxos.replica.MigratedJobs.Put;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.wrapper.MigrationName;
@@ -77,7 +78,13 @@ class HangingMigrationTest {
       }
 
       cluster.restUntil(
-          () -> cluster.replica(2).migrator().orElseThrow().migrations().due(3).isEmpty());
+          () ->
+              ReplicaHandle.of(cluster.replica(2))
+                  .migrator()
+                  .orElseThrow()
+                  .migrations()
+                  .due(3)
+                  .isEmpty());
       assertThat(stall(cluster, 1)).doesNotContain("has not returned");
     }
   }
@@ -124,7 +131,7 @@ class HangingMigrationTest {
           });
 
       var step = new MigrationStep(new MigrationName(2, isMasked ? "masked" : "open"), 2, 1);
-      var migrator = cluster.replica(1).migrator().orElseThrow();
+      var migrator = ReplicaHandle.of(cluster.replica(1)).migrator().orElseThrow();
       migrator.tryStep(step, StepTrial.UNTIMED).join();
       cluster.rest();
 

@@ -29,9 +29,6 @@ import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
-import io.github.multipaxos.wrapper.Calls;
-import io.github.multipaxos.wrapper.Capacity;
-import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.Undone;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -106,7 +103,7 @@ class IdempotencyKeysTest {
   }
 
   private long bytesOfReplies() {
-    return served.part(Sampler.class).orElseThrow().statistics().tables().stream()
+    return served.parts().sampler().statistics().tables().stream()
         .filter(it -> List.of("paxos:replies", "paxos:outcomes").contains(it.name()))
         .mapToLong(it -> it.bytes())
         .sum();
@@ -161,7 +158,7 @@ class IdempotencyKeysTest {
     assertThat(served.digest()).isEqualTo(digest);
     now++;
     assertThat(send("2", new Add("a"))).startsWith("Note");
-    assertThat(served.part(Sampler.class).orElseThrow().statistics().tables().toString())
+    assertThat(served.parts().sampler().statistics().tables().toString())
         .doesNotContain("paxos:keys");
   }
 
@@ -177,11 +174,11 @@ class IdempotencyKeysTest {
 
     assertThat(send("last", new Add("!"))).startsWith("LOUD");
 
-    assertThat(served.part(Sampler.class).orElseThrow().statistics().tables().toString())
+    assertThat(served.parts().sampler().statistics().tables().toString())
         .contains("paxos:keys: 101 rows", "paxos:codes: 101 rows");
     assertThat(send("last", new Clear())).startsWith("KEY_USED").contains("has run");
     served.onTime(new Moment(2, now + 100));
-    assertThat(served.part(Capacity.Gauge.class).orElseThrow().bytes()).isZero();
+    assertThat(served.parts().tables().gauge().bytes()).isZero();
     assertThat(served.nextDeadlineMillis()).isEqualTo(Timers.NONE);
   }
 
@@ -193,7 +190,7 @@ class IdempotencyKeysTest {
     send("clear", new Clear());
     long digest = served.digest();
 
-    served.part(Calls.Maker.class).orElseThrow().onErasure();
+    served.parts().tables().calls().onErasure();
 
     assertThat(new String(restartAs(new Desk()), StandardCharsets.ISO_8859_1))
         .doesNotContain("Ann");
@@ -345,7 +342,7 @@ class IdempotencyKeysTest {
 
     served.onTime(new Moment(2, 3000));
 
-    assertThat(served.part(Capacity.Gauge.class).orElseThrow().bytes()).isZero();
+    assertThat(served.parts().tables().gauge().bytes()).isZero();
     assertThat(served.nextDeadlineMillis()).isEqualTo(Timers.NONE);
   }
 
@@ -427,7 +424,7 @@ class IdempotencyKeysTest {
   @SuppressWarnings("unchecked") // it takes the envelopes too
   void aFullMemberAdmitsOnlyRepeatsAndNewKeysThatShrinkTheTables() {
     send("old", new Add("a"));
-    var trials = (Trials.Subject<Object>) served.part(Trials.Subject.class).orElseThrow();
+    var trials = served.trials().orElseThrow();
 
     assertThat(
             List.of(

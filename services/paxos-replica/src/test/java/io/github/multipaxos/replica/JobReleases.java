@@ -129,7 +129,8 @@ final class JobReleases {
   }
 
   /** Restarts some members with a release, one after the other. */
-  static void deploy(DrivenReplicas cluster, Supplier<RecordMachine<?, ?, ?>> release, int... ids) {
+  static void deploy(
+      DrivenReplicas cluster, Supplier<ReplicaMachine<?, ?, ?>> release, int... ids) {
     for (int id : ids) {
       cluster.start(id, release);
       cluster.rest();

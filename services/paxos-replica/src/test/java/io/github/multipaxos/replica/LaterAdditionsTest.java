@@ -112,7 +112,7 @@ class LaterAdditionsTest {
             "true");
     try (var second = Replica.start(new Second(), Settings.of(variables, "PAXOS_"));
         Coordination locks = Coordination.start(second.host().group("coordination"));
-        var other = Replica.start(new First(), second.host().group("other"))) {
+        var other = Replica.builder(new First()).node(second.host().group("other")).start()) {
       second.host().whenReady().get();
       second.node().changeMembers(it -> it.upgrade()).get();
       var answer = second.client().query(10L).get();

@@ -90,7 +90,7 @@ class MachineFieldsTest {
     }
   }
 
-  private static <S, C, R> void serve(RecordMachine<S, C, R> machine) {
+  private static <S, C, R> void serve(ReplicaMachine<S, C, R> machine) {
     assertThat(new ServedMachine<>(machine, MachineTypes.of(machine)).machine()).isSameAs(machine);
   }
 

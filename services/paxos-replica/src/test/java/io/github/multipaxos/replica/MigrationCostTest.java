@@ -7,6 +7,7 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.run.Transactions;
@@ -169,7 +170,7 @@ class MigrationCostTest {
   }
 
   private Migrator migrator(int id) {
-    return Objects.requireNonNull(started).replica(id).migrator().orElseThrow();
+    return ReplicaHandle.of(Objects.requireNonNull(started).replica(id)).migrator().orElseThrow();
   }
 
   private void migrateOn(DrivenReplicas cluster, int id) {

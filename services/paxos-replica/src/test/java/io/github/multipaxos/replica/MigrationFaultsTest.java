@@ -15,6 +15,7 @@ import io.github.multipaxos.replica.MigratedJobs.Fill;
 import io.github.multipaxos.replica.MigratedJobs.Job;
 import io.github.multipaxos.replica.MigratedJobs.Put;
 import io.github.multipaxos.replica.MigratedJobs.State;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.migration.StepTrial;
@@ -42,7 +43,7 @@ class MigrationFaultsTest {
   private static final MigrationName FIRST = new MigrationName(2, "jobs");
   private static final int JOBS = 60;
 
-  private static DrivenReplicas filled(Supplier<RecordMachine<?, ?, ?>> release) {
+  private static DrivenReplicas filled(Supplier<ReplicaMachine<?, ?, ?>> release) {
     var cluster = new DrivenReplicas(3, release, Map.of("upgrade-delay", "0s"));
     cluster.rest();
     cluster.propose(1, new Fill(JOBS));
@@ -52,7 +53,7 @@ class MigrationFaultsTest {
   }
 
   private static long migrateOnce(DrivenReplicas cluster, int id) {
-    var next = cluster.replica(id).migrator().orElseThrow().migrateOnce();
+    var next = ReplicaHandle.of(cluster.replica(id)).migrator().orElseThrow().migrateOnce();
     while (next.awaited() != null) {
       cluster.driver.await(next.awaited().handle((result, failure) -> true));
       next = next.step().get();
@@ -61,7 +62,7 @@ class MigrationFaultsTest {
   }
 
   private static List<MigrationProgress> progress(DrivenReplicas cluster, int id) {
-    return cluster.replica(id).migrator().orElseThrow().watch().progress();
+    return ReplicaHandle.of(cluster.replica(id)).migrator().orElseThrow().watch().progress();
   }
 
   private static State stateOf(DrivenReplicas cluster, int id) {
@@ -116,7 +117,7 @@ class MigrationFaultsTest {
   }
 
   private static MigrationStep stepOf(DrivenReplicas cluster, int id, Random random) {
-    var due = cluster.replica(id).migrator().orElseThrow().migrations().due(3);
+    var due = ReplicaHandle.of(cluster.replica(id)).migrator().orElseThrow().migrations().due(3);
     return new MigrationStep(due.orElse(FIRST), 3, 1 + random.nextInt(6));
   }
 
@@ -222,7 +223,7 @@ class MigrationFaultsTest {
   @ValueSource(ints = {0, 30})
   void theLeaderWarnsAfterAMinuteIfItsStepsTimeOut(int secondsWithoutTask) {
     try (var cluster = filled(MigratedJobs::new)) {
-      Migrator own = cluster.replica(1).migrator().orElseThrow();
+      Migrator own = ReplicaHandle.of(cluster.replica(1)).migrator().orElseThrow();
       Migrator task =
           new Migrator(
               own.migrations(),

@@ -163,7 +163,7 @@ class MigrationFilledTest {
   }
 
   private static String failureOf(
-      DrivenReplicas cluster, int id, Supplier<RecordMachine<?, ?, ?>> release) {
+      DrivenReplicas cluster, int id, Supplier<ReplicaMachine<?, ?, ?>> release) {
     deploy(cluster, release, id);
     assertThat(cluster.failed()).containsExactly(id);
     return cluster.failure(id).orElseThrow();

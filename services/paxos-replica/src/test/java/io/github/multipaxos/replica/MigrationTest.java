@@ -17,6 +17,7 @@ import io.github.multipaxos.replica.MigratedJobs.Put;
 import io.github.multipaxos.replica.MigratedJobs.PutOldForm;
 import io.github.multipaxos.replica.MigratedJobs.Request;
 import io.github.multipaxos.replica.MigratedJobs.State;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.nio.ByteBuffer;
@@ -60,7 +61,7 @@ class MigrationTest {
       assertThat(state.bodies()).isEqualTo(Map.of(10L, "b1", 20L, "b2"));
       assertThat(state.expiries().deadlineMillis(MigratedJobs.Key.of(20)))
           .hasValue(MigratedJobs.LEASE_MILLIS + 20);
-      assertThat(cluster.replica(1).migrator().orElseThrow().watch().progress())
+      assertThat(ReplicaHandle.of(cluster.replica(1)).migrator().orElseThrow().watch().progress())
           .extracting(
               MigrationProgress::version, MigrationProgress::rowsDone, it -> it.finishedSlot() > 0)
           .containsExactly(tuple(2, 2L, true), tuple(3, 2L, true));

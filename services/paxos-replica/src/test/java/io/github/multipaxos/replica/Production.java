@@ -25,16 +25,16 @@ final class Production extends ClusterFixture<Replica<?, ?, ?>> {
   private final Path root;
   private final HeldClock clock;
   private final Duration age;
-  private final Supplier<? extends RecordMachine<?, ?, ?>> release;
+  private final Supplier<? extends ReplicaMachine<?, ?, ?>> release;
   private Consumer<PaxosNode.Builder<?, ?>> options = node -> {};
 
-  Production(Path root, int size, Supplier<? extends RecordMachine<?, ?, ?>> release) {
+  Production(Path root, int size, Supplier<? extends ReplicaMachine<?, ?, ?>> release) {
     this(root, size, Duration.ZERO, release);
   }
 
   /** Creates a cluster whose wall clocks are behind by {@code age}. */
   Production(
-      Path root, int size, Duration age, Supplier<? extends RecordMachine<?, ?, ?>> release) {
+      Path root, int size, Duration age, Supplier<? extends ReplicaMachine<?, ?, ?>> release) {
     this(root, new HeldClock(), age, release);
     found(size);
     elect(1);
@@ -44,7 +44,7 @@ final class Production extends ClusterFixture<Replica<?, ?, ?>> {
       Path root,
       HeldClock clock,
       Duration age,
-      Supplier<? extends RecordMachine<?, ?, ?>> release) {
+      Supplier<? extends ReplicaMachine<?, ?, ?>> release) {
     super("127.0.0.1", clock);
     this.root = root;
     this.clock = clock;
@@ -55,7 +55,9 @@ final class Production extends ClusterFixture<Replica<?, ?, ?>> {
   @Override
   protected Replica<?, ?, ?> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
-    return Replica.start(release.get(), place.andThen(it -> it.log(logOf(id))).andThen(options));
+    return Replica.builder(release.get())
+        .node(place.andThen(it -> it.log(logOf(id))).andThen(options))
+        .start();
   }
 
   private FileLog logOf(int id) {

@@ -147,7 +147,7 @@ public class RandomChangesTest {
     }
   }
 
-  private static Object meaning(DrivenReplicas cluster, RecordMachine<?, ?, ?> release) {
+  private static Object meaning(DrivenReplicas cluster, ReplicaMachine<?, ?, ?> release) {
     return cluster.replica(1).read(((Filled<?>) release)::meaningOf).join();
   }
 }

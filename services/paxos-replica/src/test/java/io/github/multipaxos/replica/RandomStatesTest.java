@@ -2,7 +2,7 @@ package io.github.multipaxos.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.cbor.CborState;
 import io.github.multipaxos.replica.run.StateWarnings;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -189,7 +189,7 @@ class RecordsPageTest {
   }
 
   private static void deploy(
-      Replicas cluster, int id, Supplier<? extends RecordMachine<?, ?, ?>> release) {
+      Replicas cluster, int id, Supplier<? extends ReplicaMachine<?, ?, ?>> release) {
     cluster.stop(id);
     cluster.deploy(any -> release.get());
     cluster.start(id);

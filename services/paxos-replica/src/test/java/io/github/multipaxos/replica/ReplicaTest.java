@@ -22,6 +22,7 @@ import io.github.multipaxos.replica.Shop.Deliver;
 import io.github.multipaxos.replica.Shop.Reply;
 import io.github.multipaxos.replica.Shop.Sell;
 import io.github.multipaxos.replica.Shop.State;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
@@ -62,7 +63,7 @@ class ReplicaTest {
     @Override
     protected Replica<State, Command, Reply<Set<String>>> launch(
         int id, Consumer<PaxosNode.Builder<?, ?>> place) throws IOException {
-      return Replica.start(machines.apply(id), place);
+      return Replica.builder(machines.apply(id)).node(place).start();
     }
 
     @Override
@@ -190,13 +191,15 @@ class ReplicaTest {
     List<Replica<?, Shop.Command, ?>> replicas = new ArrayList<>();
     for (int id : List.of(1, 2, 3)) {
       replicas.add(
-          Replica.start(
-              new Shop(),
-              node -> {
-                node.self(id).members(DrivenCluster.members(3));
-                driver.place(
-                    node.log(driver.newLog(id, new MemoryDisk())).transport(driver.newTransport()));
-              }));
+          Replica.builder(new Shop())
+              .node(
+                  node -> {
+                    node.self(id).members(DrivenCluster.members(3));
+                    driver.place(
+                        node.log(driver.newLog(id, new MemoryDisk()))
+                            .transport(driver.newTransport()));
+                  })
+              .start());
     }
     driver.elect(1);
     replicas.forEach(it -> it.whenReady().join()); // Each has then logged its names.
@@ -249,7 +252,7 @@ class ReplicaTest {
     cluster.stepClocks(Duration.ofSeconds(1));
     cluster.caughtUp(1);
     for (int i = 0; i < 64; i++) {
-      cluster.member(1).tick().join();
+      ReplicaHandle.of(cluster.member(1)).tick().join();
     }
   }
 

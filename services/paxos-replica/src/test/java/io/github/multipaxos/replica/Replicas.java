@@ -27,15 +27,15 @@ import java.util.function.IntFunction;
 final class Replicas extends ClusterFixture<Replica<?, ?, ?>> {
 
   private final HeldClock clock;
-  private IntFunction<RecordMachine<?, ?, ?>> release;
+  private IntFunction<ReplicaMachine<?, ?, ?>> release;
 
-  Replicas(int size, IntFunction<RecordMachine<?, ?, ?>> release) {
+  Replicas(int size, IntFunction<ReplicaMachine<?, ?, ?>> release) {
     this(new HeldClock(), release);
     found(size);
     elect(1);
   }
 
-  private Replicas(HeldClock clock, IntFunction<RecordMachine<?, ?, ?>> release) {
+  private Replicas(HeldClock clock, IntFunction<ReplicaMachine<?, ?, ?>> release) {
     super("127.0.0.1", clock);
     this.clock = clock;
     this.release = release;
@@ -44,12 +44,12 @@ final class Replicas extends ClusterFixture<Replica<?, ?, ?>> {
   @Override
   protected Replica<?, ?, ?> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
-    RecordMachine<?, ?, ?> machine = release.apply(id);
+    ReplicaMachine<?, ?, ?> machine = release.apply(id);
     if (machine instanceof TableMachine<?, ?, ?> tables
         && id != 2) { // One member has the other store.
       Stores.place(Transactions.of(tables).store());
     }
-    return Replica.start(machine, place);
+    return Replica.builder(machine).node(place).start();
   }
 
   @Override
@@ -57,7 +57,7 @@ final class Replicas extends ClusterFixture<Replica<?, ?, ?>> {
     return member.node();
   }
 
-  void deploy(IntFunction<RecordMachine<?, ?, ?>> next) {
+  void deploy(IntFunction<ReplicaMachine<?, ?, ?>> next) {
     release = next;
   }
 

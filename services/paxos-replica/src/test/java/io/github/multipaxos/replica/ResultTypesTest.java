@@ -186,7 +186,7 @@ class ResultTypesTest {
   }
 
   private static void startAtOnce(
-      DrivenReplicas cluster, Supplier<RecordMachine<?, ?, ?>> release) {
+      DrivenReplicas cluster, Supplier<ReplicaMachine<?, ?, ?>> release) {
     List.of(1, 2, 3).forEach(cluster::kill);
     List.of(1, 2, 3).forEach(id -> cluster.start(id, release));
     cluster.rest();

@@ -153,7 +153,7 @@ class SavedReleasesTest {
   }
 
   private static <S, C, R> AbstractThrowableAssert<?, ?> refusalOf(
-      Path directory, Supplier<? extends RecordMachine<S, C, R>> machines) {
+      Path directory, Supplier<? extends ReplicaMachine<S, C, R>> machines) {
     return assertThatThrownBy(() -> TestCluster.<S, C, R>checkReleases(directory, machines))
         .isExactlyInstanceOf(AssertionError.class);
   }

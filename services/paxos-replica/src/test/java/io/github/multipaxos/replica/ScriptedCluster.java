@@ -68,7 +68,7 @@ final class ScriptedCluster implements AutoCloseable {
           processes.put(id, driver.place(node));
         };
     try {
-      replicas.put(id, Replica.start(machines.get(id), place));
+      replicas.put(id, Replica.builder(machines.get(id)).node(place).start());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
-import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.cbor.CborState;
 import io.github.multipaxos.replica.run.StateWarnings;
 import java.util.ArrayList;
 import java.util.List;

@@ -130,11 +130,11 @@ class TableLossTest {
     REMOVAL(Removes::new, "the table audit had 2 rows, and this release lacks it");
 
     @SuppressWarnings("ImmutableEnumChecker") // a constructor
-    private final Supplier<RecordMachine<?, ?, ?>> release;
+    private final Supplier<ReplicaMachine<?, ?, ?>> release;
 
     private final String message;
 
-    Harm(Supplier<RecordMachine<?, ?, ?>> release, String message) {
+    Harm(Supplier<ReplicaMachine<?, ?, ?>> release, String message) {
       this.release = release;
       this.message = message;
     }
@@ -335,7 +335,7 @@ class TableLossTest {
   @ParameterizedTest
   @ValueSource(strings = "emptied")
   void aHarmlessReleaseIsDeployedAndRolledBackUnderLoad(String change) {
-    Supplier<RecordMachine<?, ?, ?>> next =
+    Supplier<ReplicaMachine<?, ?, ?>> next =
         switch (change) {
           case "raised" -> Raised::new;
           case "emptied" -> Removes::new;

@@ -23,23 +23,8 @@ import org.junit.jupiter.api.Test;
 /** What a TableMachine is refused for, and what the tools of its users find in one. */
 class TableMachineTest {
 
-  private static void start(RecordMachine<?, ?, ?> machine) {
+  private static void start(ReplicaMachine<?, ?, ?> machine) {
     new Replicas(1, id -> machine).close();
-  }
-
-  @Test
-  void aSubclassCannotTakeOverWhatTheLibraryOwns() {
-    class Polling extends Ledger {
-      @Override
-      public void onTime(Moment at) {}
-    }
-    class Below extends Polling {}
-
-    assertThatIllegalArgumentException()
-        .isThrownBy(Below::new)
-        .withMessageContaining("Polling is a TableMachine, and must not override onTime()")
-        .withMessageContaining("onDue()");
-    assertThatThrownBy(() -> new Ledger().setState(null)).hasMessageContaining("in a Cell");
   }
 
   @Test

@@ -93,18 +93,18 @@ class TableReleasesTest {
     }
   }
 
-  static Stream<Supplier<RecordMachine<?, ?, ?>>> releases() {
+  static Stream<Supplier<ReplicaMachine<?, ?, ?>>> releases() {
     return Stream.of(Gains::new, Loses::new, Nulls::new, Another::new);
   }
 
-  private static void restart(Replicas cluster, int id, Supplier<RecordMachine<?, ?, ?>> release) {
+  private static void restart(Replicas cluster, int id, Supplier<ReplicaMachine<?, ?, ?>> release) {
     cluster.stop(id);
     cluster.deploy(any -> release.get());
     cluster.start(id);
   }
 
   /** Restarts a member, and has the members compare their states after a command of it. */
-  private static void roll(Replicas cluster, int id, Supplier<RecordMachine<?, ?, ?>> release) {
+  private static void roll(Replicas cluster, int id, Supplier<ReplicaMachine<?, ?, ?>> release) {
     restart(cluster, id, release);
     cluster.elect(1);
     cluster.replica(id).propose("by " + id + " " + cluster.node(1).status().appliedSlot()).join();
@@ -115,7 +115,7 @@ class TableReleasesTest {
   @ParameterizedTest
   @MethodSource("releases")
   @Tag("full")
-  void otherTypesAreDeployedAndRolledBackWithoutAnAlarm(Supplier<RecordMachine<?, ?, ?>> next) {
+  void otherTypesAreDeployedAndRolledBackWithoutAnAlarm(Supplier<ReplicaMachine<?, ?, ?>> next) {
     try (var cluster = new Replicas(3, id -> new First())) {
       cluster.propose("ann");
       cluster.caughtUp(2).snapshot().join(); // the other two replay their logs
@@ -453,7 +453,7 @@ class TableReleasesTest {
   @CsvSource({"1,false,true", "1,true,true", "3,false,true", "3,true,true", "3,true,false"})
   void aChangeOfTheClassInPlaceStopsThatMemberWithItsDataIntact(
       int size, boolean hasSnapshot, boolean isToTables) {
-    Supplier<RecordMachine<?, ?, ?>> from = isToTables ? InPlace::new : First::new;
+    Supplier<ReplicaMachine<?, ?, ?>> from = isToTables ? InPlace::new : First::new;
     try (var cluster = new Replicas(size, id -> from.get())) {
       cluster.propose("ann");
       if (hasSnapshot) {
@@ -502,7 +502,9 @@ class TableReleasesTest {
       assertThat(added.join()).isEqualTo(2);
       cluster.stop(4);
       try (var again =
-          Replica.start(new First(), cluster.restoredMember(directory.resolve("data")))) {
+          Replica.builder(new First())
+              .node(cluster.restoredMember(directory.resolve("data")))
+              .start()) {
         var third = again.propose("cy");
         cluster.restUntil(third::isDone);
         if (isMoved) {

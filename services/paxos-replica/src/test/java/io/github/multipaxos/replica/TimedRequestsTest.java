@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.port.Ports;
+import io.github.multipaxos.client.timing.RequestTimes;
+import io.github.multipaxos.client.timing.RequestType;
+import io.github.multipaxos.client.timing.RequestType.Times;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.timing.RequestTimes;
-import io.github.multipaxos.timing.RequestType;
-import io.github.multipaxos.timing.RequestType.Times;
-import io.github.multipaxos.timing.StatisticsAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +95,7 @@ class TimedRequestsTest {
   }
 
   private RequestTimes times(int id) {
-    return StatisticsAccess.requestsOf(cluster.node(id).details().statistics());
+    return Ports.of(cluster.node(id)).times();
   }
 
   private Times total(int id, String type) {

@@ -48,7 +48,7 @@ class TypeChangesTest {
   void theCheckOfSavedReleases(TypeChange change, @TempDir Path directory) {
     try (var cluster =
         TestCluster.start(
-            () -> (RecordMachine<Object, Object, Object>) releases.machine(change.oldClass()))) {
+            () -> (ReplicaMachine<Object, Object, Object>) releases.machine(change.oldClass()))) {
       cluster.propose(releases.create(change.oldClass() + "$Fill")).join();
       cluster.saveRelease(directory.resolve("old"));
     }
@@ -57,7 +57,7 @@ class TypeChangesTest {
     try {
       TestCluster.checkReleases(
           directory,
-          () -> (RecordMachine<Object, Object, Object>) releases.machine(change.newClass()));
+          () -> (ReplicaMachine<Object, Object, Object>) releases.machine(change.newClass()));
     } catch (AssertionError | IllegalArgumentException e) {
       refusal = e.getMessage();
     }

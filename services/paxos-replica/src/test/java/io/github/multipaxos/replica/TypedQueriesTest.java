@@ -7,13 +7,14 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.logic.QueryPool;
 import io.github.multipaxos.client.member.Authorizer;
+import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.task.Wakeups;
-import io.github.multipaxos.timing.StatisticsAccess;
-import io.github.multipaxos.wrapper.QueryPool;
+import io.github.multipaxos.wrapper.TableLimits;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -112,7 +113,7 @@ class TypedQueriesTest {
   }
 
   private List<String> outcomesOf(String query) {
-    var times = StatisticsAccess.requestsOf(cluster.node(1).details().statistics());
+    var times = Ports.of(cluster.node(1)).times();
     return times.pooled(query).tallies().stream()
         .filter(it -> it.count() > 0)
         .map(it -> it.outcome().label() + " " + it.code())
@@ -129,7 +130,7 @@ class TypedQueriesTest {
     var client = cluster.replica(1).client();
     List<CompletableFuture<Answer<Integer>>> answers = new ArrayList<>();
 
-    for (int i = 0; i < QueryPool.DEFAULT_THREADS; i++) {
+    for (int i = 0; i < TableLimits.DEFAULT_QUERY_THREADS; i++) {
       answers.add(client.call(Consistency.LINEARIZABLE, new Scan(i % 2 == 0), HOUR));
       awaitRunning(i + 1);
       assertThat(cluster.<State>replica(1).read(it -> it.rows.get(0)).join()).isEqualTo(i + 1);
@@ -144,10 +145,10 @@ class TypedQueriesTest {
   @Test
   void aQueryThatWaitsForAThreadKeepsNoOldVersion() {
     var client = cluster.replica(1).client();
-    for (int i = 0; i < QueryPool.DEFAULT_THREADS; i++) {
+    for (int i = 0; i < TableLimits.DEFAULT_QUERY_THREADS; i++) {
       var unused = client.call(Consistency.LOCAL, new Scan(false), HOUR);
     }
-    awaitRunning(QueryPool.DEFAULT_THREADS);
+    awaitRunning(TableLimits.DEFAULT_QUERY_THREADS);
     var before = LATEST_ROWS.get();
     var waiting = client.call(Consistency.LINEARIZABLE, new Scan(false), HOUR);
     var first = Awaitility.await().until(LATEST_ROWS::get, it -> !it.equals(before));

@@ -14,7 +14,7 @@ import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.codec.CborCodec;
-import io.github.multipaxos.codec.CborView;
+import io.github.multipaxos.codec.cbor.CborView;
 import io.github.multipaxos.node.state.hash.ResultHash;
 import io.github.multipaxos.node.state.hash.StateHashes;
 import io.github.multipaxos.replica.Desk.Add;

@@ -9,6 +9,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.codec.Masked;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
@@ -110,7 +111,10 @@ class UnquotedValuesTest {
       cluster.node(1).changeMembers(MembershipEdit::upgrade).join();
       cluster.rest();
 
-      var unused = cluster.node(1).whileLeading(cluster.replica(1).migrator().orElseThrow());
+      var unused =
+          cluster
+              .node(1)
+              .whileLeading(ReplicaHandle.of(cluster.replica(1)).migrator().orElseThrow());
       cluster.rest();
 
       assertThat(cluster.warnings(1, NodeWarning.MIGRATION_STALLED))

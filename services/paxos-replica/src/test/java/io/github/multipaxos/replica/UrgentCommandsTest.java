@@ -31,7 +31,7 @@ class UrgentCommandsTest {
               }
             });
     Duration patience = Duration.ofMinutes(10);
-    try (var replica = Replica.start(machine, node -> ClusterFixture.alone(node));
+    try (var replica = Replica.builder(machine).node(node -> ClusterFixture.alone(node)).start();
         var client = replica.endpoint().client()) {
       replica.whenReady().join();
       client.exec("first", patience).join();

@@ -13,6 +13,7 @@ import io.github.multipaxos.replica.JobReleases.Deleted;
 import io.github.multipaxos.replica.JobReleases.First;
 import io.github.multipaxos.replica.JobReleases.Migrating;
 import io.github.multipaxos.replica.JobReleases.Raised;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +37,7 @@ class WorkSnapshotsTest {
   private final AtomicInteger runs = new AtomicInteger();
 
   /** Each command takes a second on member 1. */
-  private Supplier<RecordMachine<?, ?, ?>> costly(DrivenReplicas cluster) {
+  private Supplier<ReplicaMachine<?, ?, ?>> costly(DrivenReplicas cluster) {
     return () ->
         new First() {
           @Override
@@ -146,7 +147,7 @@ class WorkSnapshotsTest {
   }
 
   private static void assertJoins(
-      DrivenReplicas cluster, int id, Supplier<RecordMachine<?, ?, ?>> release) {
+      DrivenReplicas cluster, int id, Supplier<ReplicaMachine<?, ?, ?>> release) {
     cluster.start(id, release);
     var added = cluster.node(1).changeMembers(to -> to.add(id, "memory:" + id));
     cluster.rest();
@@ -224,7 +225,7 @@ class WorkSnapshotsTest {
 
       deploy(cluster, Migrating::new, 3);
 
-      var watch = cluster.replica(3).migrator().orElseThrow().watch();
+      var watch = ReplicaHandle.of(cluster.replica(3)).migrator().orElseThrow().watch();
       assertThat(watch.lastOf(step(1).migration()).orElseThrow().step().rows()).isEqualTo(JOBS / 2);
       deploy(cluster, Deleted::new, 3);
       assertThat(cluster.propose(3, 100L)).isEqualTo(JOBS + 1);

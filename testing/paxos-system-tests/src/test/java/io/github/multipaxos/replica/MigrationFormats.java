@@ -14,7 +14,6 @@ import io.github.multipaxos.system.formats.Format;
 import io.github.multipaxos.system.formats.Values;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.wrapper.MigrationName;
-import io.github.multipaxos.wrapper.Sampler;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -127,7 +126,7 @@ public final class MigrationFormats {
     var notes = served(new Notes());
     notes.restore(new ByteArrayInputStream(snapshot));
 
-    assertThat(notes.part(Sampler.class).orElseThrow().statistics().migrations())
+    assertThat(notes.parts().sampler().statistics().migrations())
         .extracting(MigrationProgress::table, MigrationProgress::finishedSlot)
         .containsExactly(tuple("notes", 4L), tuple("lengths", 0L));
   }
@@ -164,7 +163,7 @@ public final class MigrationFormats {
     notes.restore(new ByteArrayInputStream(snapshot));
 
     assertThat(notes.digest()).isEqualTo(halfWay().digest());
-    assertThat(notes.part(Sampler.class).orElseThrow().statistics().migrations())
+    assertThat(notes.parts().sampler().statistics().migrations())
         .extracting(
             MigrationProgress::table,
             MigrationProgress::version,
@@ -196,7 +195,7 @@ public final class MigrationFormats {
     var later = served(new Later());
     later.restore(new ByteArrayInputStream(snapshot));
 
-    assertThat(later.part(Sampler.class).orElseThrow().statistics().migrations())
+    assertThat(later.parts().sampler().statistics().migrations())
         .extracting(MigrationProgress::table, MigrationProgress::isDeclared)
         .containsExactly(tuple("notes", false), tuple("lengths", true));
   }

@@ -14,6 +14,7 @@ import io.github.multipaxos.operations.NodeMetrics;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.replica.MigrationFormats.Notes;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
@@ -48,15 +49,14 @@ class MigrationStatusTest {
   private void start(Supplier<Notes> machines) throws IOException {
     for (int id : List.of(1, 2, 3)) {
       replicas.add(
-          MigrationFormats.served(machines.get())
-              .startInTest(
-                  SessionLimits.defaults(),
-                  node -> {
-                    node.self(id).members(DrivenCluster.members(3)).settings(BY_HAND);
-                    node.log(driver.newLog(id, new MemoryDisk(id)))
-                        .transport(driver.newTransport());
-                    processes.add(driver.place(node));
-                  }));
+          ReplicaHandle.startInTest(
+              MigrationFormats.served(machines.get()),
+              SessionLimits.defaults(),
+              node -> {
+                node.self(id).members(DrivenCluster.members(3)).settings(BY_HAND);
+                node.log(driver.newLog(id, new MemoryDisk(id))).transport(driver.newTransport());
+                processes.add(driver.place(node));
+              }));
     }
     driver.elect(1);
     rest();

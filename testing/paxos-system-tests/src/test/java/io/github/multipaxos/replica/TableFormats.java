@@ -24,8 +24,6 @@ import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.system.formats.Format;
 import io.github.multipaxos.system.formats.Values;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.wrapper.Calls;
-import io.github.multipaxos.wrapper.TimerTurn;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -102,14 +100,14 @@ public final class TableFormats {
 
   private static byte[] heldBack() throws IOException {
     var till = newTill();
-    till.part(TimerTurn.Taker.class).orElseThrow().setHeldBack(true);
+    till.parts().tables().timers().setHeldBack(true);
     return Values.bytesOf(inSessions(till).snapshot());
   }
 
   private static void restoreHeldBack(byte[] snapshot) throws IOException {
     var till = newTill();
     inSessions(till).restore(new ByteArrayInputStream(snapshot));
-    assertThat(till.part(TimerTurn.Taker.class).orElseThrow().isHeldBack()).isTrue();
+    assertThat(till.parts().tables().timers().isHeldBack()).isTrue();
   }
 
   /** Leaves out the facts that mark queries, which the library of level 11 ignores. */
@@ -167,7 +165,7 @@ public final class TableFormats {
         .attach(new LoneCalls(true, true, level >= 13), false);
     pay(till, "erased result", 5);
     pay(till, "erased refusal", 0);
-    till.part(Calls.Maker.class).orElseThrow().onErasure();
+    till.parts().tables().calls().onErasure();
     pay(till, "result", 7);
     pay(till, "refusal", 0);
     for (int i = 0; level >= 13 && i < 40; i++) {

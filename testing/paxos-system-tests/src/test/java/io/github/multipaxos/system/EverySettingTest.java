@@ -13,12 +13,13 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsSettings;
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.github.multipaxos.transport.netty.Tls;
-import io.github.multipaxos.transport.netty.tls.PemFiles;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -128,8 +129,8 @@ class EverySettingTest {
         .contains(new InetSocketAddress(InetAddress.getLoopbackAddress(), 7001));
     assertThat(transport.maxReconnect()).hasSeconds(1);
     assertThat(transport.tls().map(Tls::reload)).contains(Duration.ofMinutes(1));
-    assertThat(transport.tls().map(Tls::files))
-        .contains(new PemFiles(Path.of("a"), Path.of("b"), Path.of("c")));
+    assertThat(transport.tls().flatMap(Tls::keyFiles))
+        .contains(KeyFiles.of(Path.of("a"), Path.of("b"), Path.of("c"), Secret.EMPTY));
     assertThat(OperationsSettings.from(settings))
         .contains(
             new OperationsOptions(

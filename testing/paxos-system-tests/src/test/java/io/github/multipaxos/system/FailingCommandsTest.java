@@ -56,7 +56,7 @@ class FailingCommandsTest {
     appender.start();
     log.addAppender(appender);
     long began = System.nanoTime();
-    try (var replica = Replica.start(new Dividing(), ClusterFixture::alone)) {
+    try (var replica = Replica.builder(new Dividing()).node(ClusterFixture::alone).start()) {
       replica.whenReady().join();
       for (int round = 0; round < ROUNDS; round++) {
         Stream.generate(() -> replica.propose(new Divide(0), Duration.ofMinutes(1)))

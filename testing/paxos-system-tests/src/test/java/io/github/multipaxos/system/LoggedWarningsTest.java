@@ -44,11 +44,12 @@ class LoggedWarningsTest {
         PaxosHost host =
             PaxosHost.builder().self(1).members(Loopback.members(1)).data(data).start();
         var replica =
-            Replica.start(
-                new Post(),
-                it ->
-                    host.main()
-                        .accept(it.warnings(() -> List.of(NodeWarning.of("MINE", "words")))))) {
+            Replica.builder(new Post())
+                .node(
+                    it ->
+                        host.main()
+                            .accept(it.warnings(() -> List.of(NodeWarning.of("MINE", "words")))))
+                .start()) {
       replica.whenReady().join();
       await()
           .atMost(Duration.ofMinutes(1))

@@ -19,6 +19,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -67,7 +68,8 @@ class OpenFirstTest {
                   FurtherGroup.of(
                       "sum",
                       (name, group) ->
-                          startedSum.complete(Replica.start(new ReplicaStatusTest.Sum(), group)))));
+                          startedSum.complete(
+                              Replica.builder(new ReplicaStatusTest.Sum()).node(group).start()))));
   @TempDir private Path data;
 
   private Replica<State, Integer, Integer> start(FurtherGroup<?>... groups) throws IOException {
@@ -85,7 +87,9 @@ class OpenFirstTest {
             "60s",
             "status.listen",
             status);
-    return Replica.start(new Opening(), Settings.of(settings), groups);
+    var builder = Replica.builder(new Opening()).settings(Settings.of(settings));
+    List.of(groups).forEach(builder::group);
+    return builder.start();
   }
 
   private String get(String path) throws IOException {
@@ -99,7 +103,9 @@ class OpenFirstTest {
   @BeforeEach
   void restartFromASnapshot() throws Exception {
     var sum =
-        FurtherGroup.of("sum", (name, group) -> Replica.start(new ReplicaStatusTest.Sum(), group));
+        FurtherGroup.of(
+            "sum",
+            (name, group) -> Replica.builder(new ReplicaStatusTest.Sum()).node(group).start());
     try (var main = start(sum)) {
       main.propose(1).join();
       main.node().snapshot().join();

@@ -134,7 +134,7 @@ class QuietLogTest {
   void saysNothingOfAGroupAfterItHasClosed() throws IOException {
     String alone = Loopback.members(1).toString();
     try (var main = Replica.start(new Bank(), 1, alone, directory)) {
-      try (var second = Replica.start(new Bank(), main.host().group("second"))) {
+      try (var second = Replica.builder(new Bank()).node(main.host().group("second")).start()) {
         second.whenReady().join();
         main.whenReady().join();
       }
@@ -223,7 +223,7 @@ class QuietLogTest {
     var main = Replica.start(new Bank(), Settings.of(settings));
     servers.put(id, new ArrayList<>(List.of(main)));
     if (hasSecondGroup) {
-      servers.get(id).add(Replica.start(new Bank(), main.host().group("second")));
+      servers.get(id).add(Replica.builder(new Bank()).node(main.host().group("second")).start());
     }
   }
 

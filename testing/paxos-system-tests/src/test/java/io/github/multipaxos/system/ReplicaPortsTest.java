@@ -4,18 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.UncheckedIOException;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
-import io.github.multipaxos.operations.HostOperations;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.operations.NodeMetrics;
-import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.credentials.RotatingContext;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
-import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -33,13 +34,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the ports that a replica or a witness opens for its settings. */
 @Tag("full")
@@ -91,11 +92,13 @@ class ReplicaPortsTest {
     }
   }
 
-  private static boolean isOpen(int port) throws IOException {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      return socket.isConnected();
+  private static boolean isOpen(int port) {
+    try (Socket unused = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      return true;
     } catch (ConnectException e) {
       return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -112,7 +115,7 @@ class ReplicaPortsTest {
     Thread thread = new Thread(witness);
 
     try (var main = Replica.start(new Sum(), member(1, first));
-        var other = Replica.start(new Sum(), main.host().group("other"))) {
+        var other = Replica.builder(new Sum()).node(main.host().group("other")).start()) {
       main.host().whenReady().get();
       thread.start();
       main.host().changeMembers(it -> it.addWitness(2, address)).get();
@@ -139,42 +142,33 @@ class ReplicaPortsTest {
   }
 
   @Test
-  void theClientPortIsOpenOnlyBetweenServeAndClose() throws IOException {
-    try (var replica =
-        Replica.startWithoutServing(new Sum(), ports().or(member(1, Loopback.members(1))))) {
-      assertThat(isOpen(clients)).isFalse();
-
-      replica.serve(port -> {});
-
-      assertThat(isOpen(clients)).isTrue();
-      assertThatThrownBy(() -> replica.serve(port -> {}))
-          .hasMessageContaining("startWithoutServing");
+  void theClientPortIsOpenOnlyBetweenItsOptionsAndClose() throws IOException {
+    List<Boolean> seen = new ArrayList<>();
+    var builder = Replica.builder(new Sum()).settings(ports().or(member(1, Loopback.members(1))));
+    try (var unused = builder.port(it -> seen.add(isOpen(clients))).start()) {
+      seen.add(isOpen(clients));
     }
+
+    assertThat(seen).containsExactly(false, true);
     assertThat(isOpen(clients)).isFalse();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  @SuppressWarnings("try") // The servers are reached through their ports.
-  void theProbeOfTheChartWaitsForTheClientPort(boolean hasOwnServers) throws Exception {
+  @Test
+  void aPortNeedsTheSettingsOfAHost() {
+    assertThatThrownBy(Replica.builder(new Sum()).authorizer(Authorizer.allowingAll())::start)
+        .hasMessageContaining("call settings(…) too");
+  }
+
+  @Test
+  void theProbeOfTheChartWaitsForTheClientPort() throws Exception {
     Settings settings = ports().or(member(1, Loopback.members(1)));
-    try (var replica = Replica.startWithoutServing(new Sum(), settings);
-        var unusedStatus =
-            hasOwnServers
-                ? HostOperations.start(replica.host(), OperationsOptions.onPort(status))
-                : null) {
+    try (PaxosHost host = PaxosHost.builder().settings(settings).start();
+        var replica = Replica.builder(new Sum()).node(host.main()).start()) {
       await().atMost(Duration.ofMinutes(1)).until(() -> codeOf("/ready") == 200);
       assertThat(codeOf("/ready?serving")).isEqualTo(503);
       assertThat(codeOf("/live?serving")).isEqualTo(200);
 
-      if (!hasOwnServers) {
-        replica.serve(port -> {});
-      }
-
-      try (var unusedPort =
-          hasOwnServers
-              ? ClientServer.builder(replica.endpoint()).settings(settings).start()
-              : null) {
+      try (var unused = ClientServer.builder(replica.endpoint()).settings(settings).start()) {
         assertThat(codeOf("/ready?serving")).isEqualTo(200);
       }
     }

@@ -94,7 +94,7 @@ class ReplicaStatusTest {
   void showsTheCountsOfEachGroupAndNoData() throws IOException {
     Duration minute = Duration.ofMinutes(1);
     try (var main = Replica.start(new Sum(), settings());
-        var shop = Replica.start(new Customers(), main.host().group("shop"))) {
+        var shop = Replica.builder(new Customers()).node(main.host().group("shop")).start()) {
       shop.propose("Annabel", minute).join();
       shop.propose("Roberta", minute).join();
       assertThatThrownBy(shop.propose("Annabel", minute)::join).hasMessageContaining("Annabel");
@@ -146,7 +146,7 @@ class ReplicaStatusTest {
   @Test
   void saysForEachGroupWhetherItNeedsTheCodeOfItsMigrations() throws IOException {
     try (var main = Replica.start(new Sum(), settings());
-        var shop = Replica.start(new Migrated(), main.host().group("shop"))) {
+        var shop = Replica.builder(new Migrated()).node(main.host().group("shop")).start()) {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> get("/groups/shop/status.txt").contains(" finished "));

@@ -131,8 +131,9 @@ class UnreadSettingsTest {
       assertThatIllegalArgumentException()
           .isThrownBy(
               () ->
-                  Replica.start(
-                      new ReplicaPortsTest.Sum(), host.main().andThen(it -> it.settings(tls))))
+                  Replica.builder(new ReplicaPortsTest.Sum())
+                      .node(host.main().andThen(it -> it.settings(tls)))
+                      .start())
           .withMessageContaining("give the settings to its host");
     }
   }
@@ -166,22 +167,10 @@ class UnreadSettingsTest {
   }
 
   @Test
-  void aClientPortDoesNotOpenWithoutThePasswordThatItsReplicaHasOnlyChecked() throws IOException {
-    Settings settings =
-        member(Map.of("serve.listen", "127.0.0.1:" + status, "serve.password", PASSWORD));
-    try (var replica = Replica.startWithoutServing(new ReplicaPortsTest.Sum(), settings)) {
-      assertThatIllegalArgumentException()
-          .isThrownBy(ClientServer.builder(replica.endpoint()).port(0)::start)
-          .withMessageContaining("the port for clients has not read it");
-      replica.serve(port -> {});
-    }
-  }
-
-  @Test
   void aClientPortDoesNotOpenWithoutThePasswordOfItsHost() throws IOException {
     Settings settings = member(Map.of("serve.password", PASSWORD));
     try (PaxosHost host = PaxosHost.builder().settings(settings).start();
-        var replica = Replica.start(new ReplicaPortsTest.Sum(), host.main())) {
+        var replica = Replica.builder(new ReplicaPortsTest.Sum()).node(host.main()).start()) {
       ClientServer.Builder<?> server = ClientServer.builder(replica.endpoint()).port(0);
 
       assertThatIllegalArgumentException()

@@ -4,7 +4,7 @@ import io.github.multipaxos.Backup;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.files.OwnerOnly;
 import io.github.multipaxos.log.tool.HostDirectory;
-import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.parse.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.cli.file;
 
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;

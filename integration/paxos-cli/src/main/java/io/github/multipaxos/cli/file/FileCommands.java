@@ -1,8 +1,8 @@
 package io.github.multipaxos.cli.file;
 
-import io.github.multipaxos.text.OptionFiles;
+import io.github.multipaxos.operations.text.OptionFiles;
 import io.github.multipaxos.text.Secret;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.cli.file;
 
-import io.github.multipaxos.codec.CborView;
+import io.github.multipaxos.codec.cbor.CborView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

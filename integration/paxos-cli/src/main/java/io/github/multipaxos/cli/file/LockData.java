@@ -7,7 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.github.multipaxos.cli.file.Decoders.Decoder;
-import io.github.multipaxos.codec.CborView;
+import io.github.multipaxos.codec.cbor.CborView;
 import io.github.multipaxos.coordination.proto.Claim;
 import io.github.multipaxos.coordination.proto.Entry;
 import io.github.multipaxos.coordination.proto.Request;

@@ -7,7 +7,7 @@ import io.github.multipaxos.log.tool.RestoredCluster;
 import io.github.multipaxos.log.tool.TextFormat;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.ClusterId;
-import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.parse.TextFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.parse.TextFile;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

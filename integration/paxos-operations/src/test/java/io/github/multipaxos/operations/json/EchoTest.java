@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.codec.cbor.StateExaminer;
 import io.github.multipaxos.table.format.PlainType;
-import io.github.multipaxos.table.schema.CodecAccess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ class EchoTest {
   /** The stored bytes tell apart what equals() cannot, such as the contents of arrays. */
   @Test
   void randomValuesComeBackUnchanged() throws Exception {
-    PlainType type = CodecAccess.get().plainTypeOf(EveryType.class, EveryType.CURRENCY);
+    PlainType type = StateExaminer.plainTypeOf(EveryType.class, EveryType.CURRENCY);
     Codec<EveryType> codec = CborCodec.of(EveryType.class, EveryType.CURRENCY);
     for (long seed = 0; seed < (Boolean.getBoolean("tests.full") ? 2000 : 100); seed++) {
       EveryType value = RandomValues.of(seed);

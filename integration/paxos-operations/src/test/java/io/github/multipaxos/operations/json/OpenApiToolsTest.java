@@ -3,8 +3,8 @@ package io.github.multipaxos.operations.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.multipaxos.codec.cbor.StateExaminer;
 import io.github.multipaxos.table.format.PlainType;
-import io.github.multipaxos.table.schema.CodecAccess;
 import io.github.multipaxos.testkit.process.Jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class OpenApiToolsTest {
   }
 
   private static List<String> callsOf(EchoService service) throws Exception {
-    PlainType type = CodecAccess.get().plainTypeOf(EveryType.class, EveryType.CURRENCY);
+    PlainType type = StateExaminer.plainTypeOf(EveryType.class, EveryType.CURRENCY);
     List<String> calls = new ArrayList<>();
     for (long seed = 0; seed < 100; seed++) {
       String value = PlainJson.write(type.toPlain(RandomValues.of(seed)));

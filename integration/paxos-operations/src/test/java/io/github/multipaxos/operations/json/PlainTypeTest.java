@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.StoredName;
+import io.github.multipaxos.codec.cbor.StateExaminer;
 import io.github.multipaxos.operations.json.EveryType.Circle;
 import io.github.multipaxos.operations.json.EveryType.Colour;
 import io.github.multipaxos.operations.json.EveryType.Lists;
@@ -19,7 +20,6 @@ import io.github.multipaxos.operations.json.EveryType.Texts;
 import io.github.multipaxos.operations.json.EveryType.Times;
 import io.github.multipaxos.table.format.PlainSchemas;
 import io.github.multipaxos.table.format.PlainType;
-import io.github.multipaxos.table.schema.CodecAccess;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlainTypeTest {
 
   private static PlainType plain(Type type) {
-    return CodecAccess.get().plainTypeOf(type, EveryType.CURRENCY);
+    return StateExaminer.plainTypeOf(type, EveryType.CURRENCY);
   }
 
   private static @Nullable Object read(PlainType type, String json) {

@@ -22,7 +22,7 @@ import io.github.multipaxos.server.RunningServer;
 import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.Loopback;
-import io.github.multipaxos.transport.netty.tls.PemFiles;
+import io.github.multipaxos.transport.netty.credentials.PemFiles;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.host.warning.HostAccess;
+import io.github.multipaxos.host.run.HostHandle;
 import io.github.multipaxos.operations.HostOperations;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
@@ -35,7 +35,7 @@ final class EarlyStatus implements ApplicationListener<ContextRefreshedEvent>, A
 
   /** Serves a host, which is not ready until the application and its web server have started. */
   synchronized void open(PaxosHost host) throws IOException {
-    release = HostAccess.get().holdReadiness(host);
+    release = HostHandle.of(host).holdReadiness();
     ofHost = HostOperations.start(host, options);
     ofHost.allowReaders(settings);
   }

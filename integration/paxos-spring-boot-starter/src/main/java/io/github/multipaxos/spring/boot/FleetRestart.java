@@ -1,7 +1,7 @@
 package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.host.warning.HostAccess;
+import io.github.multipaxos.host.run.HostHandle;
 import io.github.multipaxos.logging.AsyncLogger;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.BeanFactory;
@@ -37,7 +37,7 @@ final class FleetRestart implements ApplicationListener<ContextRefreshedEvent> {
 
   private static void endAfter(PaxosHost host, Consumer<String> end) {
     try {
-      HostAccess.get().awaitClosed(host); // awaitStop() would return when only main has failed
+      HostHandle.of(host).awaitClosed(); // awaitStop() would return when only main has failed
       if (host.failure().isPresent()) {
         // Unlike this thread, the next keeps the JVM alive until the application has closed.
         Thread thread = new Thread(() -> end.accept(host.failure().get()), "paxos-fleet-exit");

@@ -6,8 +6,8 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.member.ServiceMachine;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ final class GenericTypes implements BeanFactoryPostProcessor {
     set("paxosReplicaEndpoint", Endpoint.class, argumentsOf(ServiceMachine.class, beans), beans);
     MemberKind.onlyRecordMachine(beans)
         .ifPresent(
-            it -> set("paxosReplica", Replica.class, it.argumentsAs(RecordMachine.class), beans));
+            it -> set("paxosReplica", Replica.class, it.argumentsAs(ReplicaMachine.class), beans));
     set("paxosNode", PaxosNode.class, argumentsOf(StateMachine.class, beans), beans);
     set("paxosClient", PaxosClient.class, ofClient, beans);
     set("paxosEndpointClient", PaxosClient.class, ofClient, beans);

@@ -14,9 +14,9 @@ import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.node.host.BuilderAccess;
-import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.spring.NodeCustomizer;
 import io.github.multipaxos.spring.boot.Layout.Group;
@@ -218,9 +218,11 @@ final class Groups {
           setup.isolateInTest(node);
           customizers.forEach(it -> it.customize(node));
           TrainingRun.spareStore(node);
-          BuilderAccess.progressOf(node)
+          NodeBuilder.of(node)
+              .progress()
               .setBeforeRestore(() -> startOthers(group, host, it -> true));
-          if (BuilderAccess.hasDiskState(node)) { // it restores before it votes, so it cannot wait
+          if (NodeBuilder.of(node)
+              .hasDiskState()) { // it restores before it votes, so it cannot wait
             startOthers(group, host, it -> it.machine().isEmpty());
           }
         };
@@ -228,13 +230,14 @@ final class Groups {
       return Started.of(CoordinationService.start(place));
     }
     StateMachine machine = group.machine().get().get(StateMachine.class, HostBeans.HOST);
-    if (group.part().isEmpty() && machine instanceof RecordMachine records) {
+    if (group.part().isEmpty() && machine instanceof ReplicaMachine records) {
       if (!records.name().equals(group.kind())) {
         throw new IllegalStateException(
             "the state machine %s injects a bean of another group, so its name() must return a constant; change that, or inject the bean with @Lazy"
                 .formatted(group.machine().get()));
       }
-      return Started.of(Replica.start(records, limitsOf(group), place));
+      return Started.of(
+          Replica.builder(records).sessionLimits(limitsOf(group)).node(place).start());
     }
     RecordMachines.refuseHidden(machine);
     Object part = group.part().orElseThrow().get(Object.class, HostBeans.HOST);

@@ -4,7 +4,7 @@ import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.operations.HostMetrics;
 import io.github.multipaxos.operations.InDoubtStatus;
 import io.github.multipaxos.operations.NodeMetrics;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

@@ -8,8 +8,8 @@ import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.util.Optional;
@@ -94,11 +94,11 @@ final class HostBeans implements ImportBeanDefinitionRegistrar {
       addOfHost(node, definition, () -> groups(node).start(Optional.of(machine)).node());
       return;
     }
-    if (machine.is(RecordMachine.class)) {
+    if (machine.is(ReplicaMachine.class)) {
       String replica = machine.name() + ".replica";
       addOfHost(
           replica,
-          machine.derived(Replica.class, RecordMachine.class),
+          machine.derived(Replica.class, ReplicaMachine.class),
           () -> replica(machine, replica));
     }
     String endpoint = machine.name() + ".endpoint";

@@ -1,7 +1,7 @@
 package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.PaxosException;
-import io.github.multipaxos.port.Problem;
+import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.replica.http.Problems;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;

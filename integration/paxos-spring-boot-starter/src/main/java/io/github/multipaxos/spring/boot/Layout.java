@@ -7,8 +7,9 @@ import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -107,7 +108,7 @@ record Layout(List<Group> groups, Optional<Group> main) {
   }
 
   private static Group groupOf(Declared machine) {
-    if (machine.is(RecordMachine.class)) {
+    if (machine.is(ReplicaMachine.class)) {
       String kind = RecordMachines.nameOf(machine);
       return new Group(machine.group().orElse(kind), kind, Optional.of(machine), Optional.empty());
     }

@@ -10,8 +10,8 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
 import java.util.Arrays;
@@ -57,11 +57,13 @@ final class MemberBeans {
       NodeSetup setup, ObjectProvider<SessionLimits> limits, ConfigurableListableBeanFactory beans)
       throws IOException {
     @SuppressWarnings("unchecked") // the bean gets the type arguments of this machine
-    RecordMachine<S, C, R> machine =
-        MemberKind.onlyRecordMachine(beans).orElseThrow().get(RecordMachine.class, "paxosReplica");
+    ReplicaMachine<S, C, R> machine =
+        MemberKind.onlyRecordMachine(beans).orElseThrow().get(ReplicaMachine.class, "paxosReplica");
     SessionLimits chosen = limits.getIfAvailable(SessionLimits::defaults);
     return setup.startAlone(
-        machine.name(), node -> Replica.start(machine, chosen, node), Replica::node);
+        machine.name(),
+        node -> Replica.builder(machine).sessionLimits(chosen).node(node).start(),
+        Replica::node);
   }
 
   @Bean

@@ -6,8 +6,8 @@ import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.development.DevelopmentSettings;
 import java.util.List;
@@ -84,7 +84,7 @@ enum MemberKind {
   }
 
   static Optional<Declared> onlyRecordMachine(ConfigurableListableBeanFactory beans) {
-    return onlyMachine(beans).filter(it -> it.is(RecordMachine.class));
+    return onlyMachine(beans).filter(it -> it.is(ReplicaMachine.class));
   }
 
   /** Refuses a bean of the application where properties ask the starter for the same. */

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -79,9 +80,7 @@ final class MissingLocks implements BeanFactoryPostProcessor {
         Set.of(
             Coordination.class.getName(),
             PROVIDER,
-            "org.springframework.integration.support.locks.LockRegistry",
-            "io.github.multipaxos.spring.integration.PaxosLockRegistry",
-            "io.github.multipaxos.spring.shedlock.PaxosLockProvider");
+            "org.springframework.integration.support.locks.LockRegistry");
 
     private final BeanFactory beans;
 
@@ -94,7 +93,8 @@ final class MissingLocks implements BeanFactoryPostProcessor {
         Throwable failure, NoSuchBeanDefinitionException cause) {
       Class<?> type = cause.getBeanType();
       if (type == null
-          || !TYPES.contains(type.getName())
+          || Stream.concat(Stream.of(type), Stream.of(type.getInterfaces()))
+              .noneMatch(it -> TYPES.contains(it.getName()))
           || cause.getNumberOfBeansFound() > 0
           || !beans.containsBean("paxosProperties")
           || beans.containsBean("paxosCoordination")) {

@@ -6,7 +6,7 @@ import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.spring.boot.Layout.Group;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.parse.TextFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringReader;

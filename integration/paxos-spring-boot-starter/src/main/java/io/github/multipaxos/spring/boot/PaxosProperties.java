@@ -1,7 +1,7 @@
 package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import io.github.multipaxos.text.unused.UnusedSettings;
 import java.util.HashSet;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.ReplicaMachine;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +28,7 @@ final class RecordMachines implements BeanFactoryPostProcessor {
 
   @Override
   public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-    for (Declared machine : Declared.candidates(RecordMachine.class, beans)) {
+    for (Declared machine : Declared.candidates(ReplicaMachine.class, beans)) {
       if (beans.containsBeanDefinition(machine.name())) {
         beans.getBeanDefinition(machine.name()).setAttribute(KEEP_CLASS, true);
       }
@@ -67,7 +68,7 @@ final class RecordMachines implements BeanFactoryPostProcessor {
   /** Returns the name of a machine's service, before any group has started. */
   static String nameOf(Declared machine) {
     try {
-      return machine.get(RecordMachine.class, HostBeans.HOST).name();
+      return machine.get(ReplicaMachine.class, HostBeans.HOST).name();
     } catch (BeanCreationException e) {
       if (!e.contains(BeanCurrentlyInCreationException.class)) {
         throw e;
@@ -91,9 +92,9 @@ final class RecordMachines implements BeanFactoryPostProcessor {
 
   /** Refuses to run a record machine as a lower kind, in which a refusal would stop the node. */
   static void refuseHidden(StateMachine<?, ?> machine) {
-    if (machine instanceof RecordMachine) {
+    if (machine instanceof ReplicaMachine) {
       throw new IllegalStateException(
-          "%s is a RecordMachine, but its bean is declared with another type; let its @Bean method return that class"
+          "%s is a ReplicaMachine, but its bean is declared with another type; let its @Bean method return that class"
               .formatted(machine.getClass().getName()));
     }
   }

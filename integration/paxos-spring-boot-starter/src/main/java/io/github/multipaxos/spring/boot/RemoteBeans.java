@@ -11,7 +11,7 @@ import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class RemoteBeans {
   }
 
   @Bean
-  @ConditionalOnMissingBean({Service.class, RecordMachine.class})
+  @ConditionalOnMissingBean({Service.class, ReplicaMachine.class})
   PaxosClient<Request, Reply, Event> paxosCoordinationClient() throws IOException {
     return start(CoordinationService.SERVICE, Optional.empty());
   }
@@ -107,14 +107,14 @@ final class RemoteBeans {
     void register(BeanDefinitionRegistry registry) {
       List<Declared> all = new ArrayList<>(Declared.candidates(Service.class, beans));
       all.addAll(
-          Declared.candidates(RecordMachine.class, beans).stream()
+          Declared.candidates(ReplicaMachine.class, beans).stream()
               .filter(this::lacksService)
               .toList());
       boolean hasGroups = all.stream().anyMatch(it -> it.group().isPresent());
       List<Declared> services =
           Declared.unique(all).filter(it -> !hasGroups).map(List::of).orElse(all);
       for (Declared service : services) {
-        boolean isMachine = service.is(RecordMachine.class);
+        boolean isMachine = service.is(ReplicaMachine.class);
         String name =
             services.size() == 1 && !isMachine ? "paxosServiceClient" : service.name() + ".client";
         RootBeanDefinition definition =
@@ -142,7 +142,7 @@ final class RemoteBeans {
       }
       Object found = service.get(Object.class, name);
       Service<?, ?, ?> bean =
-          found instanceof RecordMachine<?, ?, ?> machine
+          found instanceof ReplicaMachine<?, ?, ?> machine
               ? machine.service()
               : (Service<?, ?, ?>) found;
       return remote.start(bean, service.group());

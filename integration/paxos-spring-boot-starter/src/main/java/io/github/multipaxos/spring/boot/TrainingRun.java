@@ -3,7 +3,7 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -68,7 +68,7 @@ final class TrainingRun implements SmartInitializingSingleton, AutoCloseable {
 
   /** A node with a temporary log would erase the application's real store, so it gets none. */
   static void spareStore(PaxosNode.Builder<?, ?> node) {
-    if (isOn() && BuilderAccess.hasDiskState(node)) {
+    if (isOn() && NodeBuilder.of(node).hasDiskState()) {
       node.diskState(
           new DiskState() {
             @Override

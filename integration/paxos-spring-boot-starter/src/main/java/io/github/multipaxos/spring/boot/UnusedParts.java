@@ -6,10 +6,10 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.host.warning.HostAccess;
+import io.github.multipaxos.host.run.HostHandle;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.text.Settings;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,11 +26,11 @@ record UnusedParts(Connection connection, Settings settings, ConfigurableListabl
         .host()
         .ifPresent(
             host ->
-                HostAccess.get().warningsOf(host).stream()
+                HostHandle.of(host).codedWarnings().stream()
                     .filter(it -> !it.isWait()) // the host logs a wait that lasts
                     .forEach(it -> warn(it.text())));
     if (connection.isMember()) {
-      Declared.candidates(RecordMachine.class, beans).forEach(this::warnOfService);
+      Declared.candidates(ReplicaMachine.class, beans).forEach(this::warnOfService);
     }
     if (!Declared.all(Groups.class, beans).isEmpty()) {
       List<Declared> running = MemberKind.machines(settings, beans);
@@ -45,7 +45,7 @@ record UnusedParts(Connection connection, Settings settings, ConfigurableListabl
   }
 
   private void warnOfService(Declared machine) {
-    Service<?, ?, ?> own = beans.getBean(machine.name(), RecordMachine.class).service();
+    Service<?, ?, ?> own = beans.getBean(machine.name(), ReplicaMachine.class).service();
     for (Declared other : Declared.candidates(Service.class, beans)) {
       Service<?, ?, ?> service = beans.getBean(other.name(), Service.class);
       if (service.name().equals(own.name()) && !service.equals(own)) {

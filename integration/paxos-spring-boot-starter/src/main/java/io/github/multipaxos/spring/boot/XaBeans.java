@@ -6,7 +6,7 @@ import io.github.multipaxos.commit.EnlistingDataSource;
 import io.github.multipaxos.commit.JakartaTransactions;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.XAConnectionFactory;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.state.hash;
 
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.wrapper.DeclaresResult;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
@@ -21,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResultShape {
 
-  private static final String MACHINE = StateMachine.class.getName();
-
-  /** This interface is in a module that depends on the engine. */
-  private static final String COMMAND = "io.github.multipaxos.request.Command";
+  private static final Predicate<Class<?>> MACHINE = StateMachine.class::equals;
+  private static final Predicate<Class<?>> COMMAND =
+      it -> it.isAnnotationPresent(DeclaresResult.class);
 
   private static final Map<Class<?>, Class<?>> OPTIONAL_NUMBERS =
       Map.of(
@@ -156,18 +157,18 @@ final class ResultShape {
   }
 
   /** Returns what a type passes to a parameter of a supertype; null if it lacks that supertype. */
-  private static @Nullable Type argumentOf(Type type, String owner, int parameter) {
+  private static @Nullable Type argumentOf(Type type, Predicate<Class<?>> isOwner, int parameter) {
     Class<?> raw = (Class<?>) (type instanceof ParameterizedType it ? it.getRawType() : type);
-    if (owner.equals(MACHINE) && !StateMachine.class.isAssignableFrom(raw)) {
+    if (isOwner.equals(MACHINE) && !StateMachine.class.isAssignableFrom(raw)) {
       return null;
     }
-    Type result = raw.getName().equals(owner) ? raw.getTypeParameters()[parameter] : null;
+    Type result = isOwner.test(raw) ? raw.getTypeParameters()[parameter] : null;
     List<Type> supertypes = new ArrayList<>(List.of(raw.getGenericInterfaces()));
     if (raw.getGenericSuperclass() != null) {
       supertypes.add(raw.getGenericSuperclass());
     }
     for (Type supertype : supertypes) {
-      result = result == null ? argumentOf(supertype, owner, parameter) : result;
+      result = result == null ? argumentOf(supertype, isOwner, parameter) : result;
     }
     int index = Arrays.asList(raw.getTypeParameters()).indexOf(result);
     return index >= 0 && type instanceof ParameterizedType it

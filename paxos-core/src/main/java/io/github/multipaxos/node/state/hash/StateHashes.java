@@ -9,10 +9,10 @@ import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.protocol.epoch.OrderComparison;
 import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.wrapper.CodecNames;
-import io.github.multipaxos.wrapper.Parts;
-import io.github.multipaxos.wrapper.ResultTypes;
+import io.github.multipaxos.wrapper.MachineParts;
 import io.github.multipaxos.wrapper.Sampler;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,7 +63,7 @@ public final class StateHashes {
     this.machine = machine;
     var ofUntyped = new RequestShapes.Hashing(31 * resultDetails + resultVersion, shape.hasQueue());
     RequestShapes requests =
-        Parts.inside(machine, ResultTypes.class)
+        Optional.ofNullable(MachineParts.inside(machine).results())
             .map(it -> new RequestShapes(machine.innermost(), it, ofUntyped))
             .orElse(null);
     results = new AppliedResults(ResultHash.VERSION, wholeVersion, shape.hasQueue(), requests);
@@ -72,7 +72,7 @@ public final class StateHashes {
     wideVersion = 31 * (31 * all.details() + all.hash()) + (all.isOpen() ? wholeVersion : version);
     var ofAll = new RequestShapes.Hashing(wideVersion, true);
     wideRequests =
-        Parts.inside(machine, ResultTypes.class)
+        Optional.ofNullable(MachineParts.inside(machine).results())
             .map(it -> new RequestShapes(machine.innermost(), it, ofAll, /* isWide= */ true))
             .orElse(null);
     wide = ResultHash.wide(all.declared(), /* unwraps= */ wideRequests != null);

@@ -1,6 +1,6 @@
 package io.github.multipaxos.rocksdb.run;
 
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.seats.launcher;
 
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.io.IOException;
 import java.util.List;
 

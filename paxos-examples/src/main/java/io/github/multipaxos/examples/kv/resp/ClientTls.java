@@ -1,8 +1,8 @@
 package io.github.multipaxos.examples.kv.resp;
 
-import io.github.multipaxos.transport.netty.tls.BoundedSslHandler;
+import io.github.multipaxos.transport.netty.credentials.BoundedSslHandler;
+import io.github.multipaxos.transport.netty.credentials.RotatingContext;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
-import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;

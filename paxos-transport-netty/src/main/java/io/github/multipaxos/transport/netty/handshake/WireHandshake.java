@@ -12,7 +12,7 @@ import io.github.multipaxos.node.identity.Statement.Refused;
 import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.Greeting;
 import io.github.multipaxos.spi.Meeting;
-import io.github.multipaxos.transport.netty.tls.CertificateNames;
+import io.github.multipaxos.transport.netty.credentials.CertificateNames;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.MalformedFrameException;

@@ -4,9 +4,8 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.NettyOptions;
+import io.github.multipaxos.transport.netty.mesh.HostPort;
 import java.io.IOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,24 +50,7 @@ public interface SharedPort extends AutoCloseable {
   static SharedPort open(
       ClusterId cluster, Member self, List<Member> hosts, NettyOptions options, boolean isFleet)
       throws IOException {
-    try {
-      // A public constructor there would be part of the API for applications.
-      Constructor<?> constructor =
-          Class.forName("io.github.multipaxos.transport.netty.HostPort")
-              .getDeclaredConstructor(
-                  ClusterId.class, Member.class, List.class, NettyOptions.class, boolean.class);
-      constructor.setAccessible(true); // allowed within the module
-      return (SharedPort) constructor.newInstance(cluster, self, hosts, options, isFleet);
-    } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof IOException failure) {
-        throw failure;
-      } else if (e.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw (RuntimeException) e.getCause();
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("the jar of the transport is incomplete", e);
-    }
+    return new HostPort(cluster, self, hosts, options, isFleet);
   }
 
   /** Returns a transport for the main group: it has a loop of its own, and sends no preface. */

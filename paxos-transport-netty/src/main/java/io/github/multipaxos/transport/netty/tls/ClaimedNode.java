@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty.tls;
 
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.transport.netty.credentials.CertificateNames;
 import java.util.Optional;
 
 /**

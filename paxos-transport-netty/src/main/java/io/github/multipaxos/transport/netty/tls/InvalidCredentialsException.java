@@ -8,7 +8,7 @@ public final class InvalidCredentialsException extends IOException {
 
   private static final long serialVersionUID = 1;
 
-  InvalidCredentialsException(String message, @Nullable Throwable cause) {
+  public InvalidCredentialsException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 }

@@ -5,7 +5,6 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;

@@ -12,7 +12,6 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
-import io.github.multipaxos.retry.SessionAttempt;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.client.logic;
 
-import static io.github.multipaxos.timing.RequestType.NO_CODE;
+import static io.github.multipaxos.client.timing.RequestType.NO_CODE;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
@@ -8,11 +8,10 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.timing.QueryTimer;
+import io.github.multipaxos.client.timing.RequestOutcome;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.retry.Failures;
-import io.github.multipaxos.timing.QueryTimer;
-import io.github.multipaxos.timing.RequestOutcome;
-import io.github.multipaxos.wrapper.QueryPool;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

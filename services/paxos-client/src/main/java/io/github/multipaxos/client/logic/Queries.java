@@ -1,7 +1,6 @@
 package io.github.multipaxos.client.logic;
 
 import io.github.multipaxos.client.Answer;
-import io.github.multipaxos.retry.CallQueue;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -8,7 +8,6 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.logic.LiveSession.Stamp;
 import io.github.multipaxos.client.logic.LiveSession.Timed;
-import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.Retry;

@@ -13,7 +13,6 @@ import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.wrapper.Capacity;
-import io.github.multipaxos.wrapper.Parts;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -114,7 +113,8 @@ public final class Trials<C, T> {
     this.node = node;
     this.service = service;
     this.isNew = isNew;
-    this.subject = (Subject<C>) Parts.of(machine, Subject.class).orElse(null);
+    this.subject =
+        machine instanceof ServedTables<?> it ? (Subject<C>) it.trials().orElse(null) : null;
   }
 
   /** Proposes a request with the node's default timeout. */

@@ -2,13 +2,13 @@ package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.port.PortCertificates;
+import io.github.multipaxos.transport.netty.credentials.BoundedSslHandler;
 import io.github.multipaxos.transport.netty.loop.CallingThread;
-import io.github.multipaxos.transport.netty.tls.BoundedSslHandler;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -199,7 +199,7 @@ final class Acceptor {
     var unusedTicks =
         loop.scheduleWithFixedDelay(this::tick, 0, Pulse.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     if (tls != null) {
-      doors.all().forEach(it -> PortCertificates.add(it.gate.endpoint().node(), certificate));
+      doors.all().forEach(it -> Ports.of(it.gate.endpoint().node()).addCertificate(certificate));
       var unusedReloads =
           loop.scheduleWithFixedDelay(
               this::reload, RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
@@ -310,7 +310,7 @@ final class Acceptor {
 
   void close() {
     if (isClosed.compareAndSet(false, true)) {
-      PortCertificates.remove(certificate);
+      doors.all().forEach(it -> Ports.of(it.gate.endpoint().node()).removeCertificate(certificate));
       Channel listening = listener;
       if (listening != null) {
         var unused = listening.close();

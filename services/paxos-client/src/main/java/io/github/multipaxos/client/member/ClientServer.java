@@ -2,11 +2,12 @@ package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.unused.UnusedSettings;
+import io.github.multipaxos.transport.netty.credentials.RotatingContext;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
-import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -399,7 +400,8 @@ public final class ClientServer implements AutoCloseable {
             "serve.certificates needs TLS; set serve.tls.cert-file, serve.tls.key-file and"
                 + " serve.tls.ca-cert-file too. In code, acceptCertificates() needs tls(…)");
       }
-      UnusedSettings.ofClientPort(Objects.requireNonNull(endpoint).node(), !passwords.isEmpty());
+      UnusedSettings.ofClientPort(
+          NodeHandle.of(Objects.requireNonNull(endpoint).node()).settings(), !passwords.isEmpty());
       InetSocketAddress wanted = listenAddress();
       Limits limits = limits();
       Load load = new Load(limits);

@@ -12,6 +12,7 @@ import io.github.multipaxos.client.logic.CallTracer;
 import io.github.multipaxos.client.logic.EncodesQueries;
 import io.github.multipaxos.client.logic.LinkedClient;
 import io.github.multipaxos.client.logic.PooledQuery;
+import io.github.multipaxos.client.logic.ServedTables;
 import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.session.OwningSessions;
@@ -22,11 +23,12 @@ import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.AnswerSchema;
-import io.github.multipaxos.wrapper.Parts;
+import io.github.multipaxos.wrapper.MachineParts;
 import io.github.multipaxos.wrapper.QuickRead;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -79,7 +81,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     this.offer = offer;
     this.service = service;
     this.machine = machine;
-    this.source = Parts.of(machine, PooledQuery.Source.class).orElse(null);
+    this.source = machine instanceof ServedTables<?> it ? it.queries().orElse(null) : null;
     this.sessions = sessions;
     this.node = node;
     this.trials = new Trials<>(node, service, machine, Wrapper.of(sessions).orElseThrow().isNew());
@@ -112,7 +114,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
       throws IOException {
     WindowOffer offer = new WindowOffer(limits);
     AnswerSchema answers =
-        Parts.of(machine, AnswerSchema.class)
+        Optional.ofNullable(MachineParts.of(machine).answers())
             .orElseGet(() -> AnswerSchema.of(service.replies().names(), service.events().names()));
     OwningSessions<C, R> sessions =
         new OwningSessions<>(machine, offer.measuringResults(service.replies(), answers), limits);

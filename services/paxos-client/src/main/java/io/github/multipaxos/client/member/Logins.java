@@ -5,7 +5,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.text.Secret;
-import io.github.multipaxos.transport.netty.tls.CertificateNames;
+import io.github.multipaxos.transport.netty.credentials.CertificateNames;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;

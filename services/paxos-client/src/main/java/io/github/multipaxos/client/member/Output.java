@@ -1,8 +1,8 @@
 package io.github.multipaxos.client.member;
 
+import io.github.multipaxos.client.port.Budget;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.FramedConnection;
-import io.github.multipaxos.port.Budget;
 import io.netty.channel.Channel;
 import java.util.ArrayDeque;
 import java.util.Queue;

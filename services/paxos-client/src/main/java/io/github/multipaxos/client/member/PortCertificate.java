@@ -1,7 +1,7 @@
 package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.client.wire.Protocol;
-import io.github.multipaxos.transport.netty.tls.RotatingContext;
+import io.github.multipaxos.transport.netty.credentials.RotatingContext;
 import java.nio.ByteBuffer;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,6 +3,7 @@ package io.github.multipaxos.client.member;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.Publishing;
 
 /**
  * A state machine that clients can query and watch.
@@ -15,7 +16,7 @@ import io.github.multipaxos.watch.Feed;
  * @param <R> the result type
  * @param <E> the event type
  */
-public interface ServiceMachine<C, R, E> extends OwningStateMachine<C, R> {
+public interface ServiceMachine<C, R, E> extends OwningStateMachine<C, R>, Publishing<E> {
 
   /**
    * Answers a query with an immutable result, and changes nothing. An exception refuses the query,
@@ -24,6 +25,7 @@ public interface ServiceMachine<C, R, E> extends OwningStateMachine<C, R> {
   R query(C query, Moment at);
 
   /** Returns the feed to which {@code apply} publishes; the same one at every call. */
+  @Override
   Feed<E> feed();
 
   /**

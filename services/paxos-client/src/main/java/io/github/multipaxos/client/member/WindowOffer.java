@@ -7,9 +7,7 @@ import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.wrapper.AnswerSchema;
 import io.github.multipaxos.wrapper.BoundedCodec;
-import io.github.multipaxos.wrapper.Parts;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +48,7 @@ final class WindowOffer {
   }
 
   <C> Codec<C> measuringCommands(Codec<C> codec) {
-    return new Measuring<>(codec, commands::add, List.of());
+    return new Measuring<>(codec, commands::add, AnswerSchema.NONE);
   }
 
   /** Measures a command that passes no codec. */
@@ -60,7 +58,7 @@ final class WindowOffer {
 
   /** Returns the codec for the sessions, which also tells them all that clients read. */
   <R> Codec<R> measuringResults(Codec<R> codec, AnswerSchema answers) {
-    return new Measuring<>(codec.withNulls(), results::add, List.of(answers));
+    return new Measuring<>(codec.withNulls(), results::add, answers);
   }
 
   /** Returns how many commands a session may have in flight; 0 if none may be wide. */
@@ -122,12 +120,8 @@ final class WindowOffer {
     return inNode.containsKey(session);
   }
 
-  private record Measuring<T>(Codec<T> codec, IntConsumer sizes, List<?> parts)
-      implements BoundedCodec<T>, Parts {
-    @Override
-    public <P> Optional<P> part(Class<P> type) {
-      return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
-    }
+  private record Measuring<T>(Codec<T> codec, IntConsumer sizes, AnswerSchema answers)
+      implements BoundedCodec<T>, AnswerSchema.Owner {
 
     @Override
     public byte @Nullable [] encodeWithin(T value, int maxBytes) {

@@ -1,7 +1,7 @@
 package io.github.multipaxos.client.member;
 
+import io.github.multipaxos.client.logic.CallQueue;
 import io.github.multipaxos.client.logic.Futures;
-import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.RetryTimer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -215,7 +215,8 @@ class SessionCommandsTest extends WithFakeLink {
   void keepsTheCodeOfTheLastAttempt() {
     open();
     var rejected = repeated();
-    link.only(Exec.class).fail(rejected(ErrorCodes.MEMBERS_UNCHANGED).withCode("OWN"));
+    link.only(Exec.class)
+        .fail(rejected(ErrorCodes.MEMBERS_UNCHANGED).withCode(ErrorCodes.STATE_FULL));
     var refused = repeated();
     link.only(Exec.class).fail(RefusedException.denied("wrong password"));
 

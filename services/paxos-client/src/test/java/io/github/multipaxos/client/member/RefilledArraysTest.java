@@ -15,7 +15,6 @@ import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.session.SessionReply;
-import io.github.multipaxos.session.client.Session;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.watch.Feed;
@@ -28,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Named;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -121,26 +119,6 @@ class RefilledArraysTest {
     byte[] command = {(byte) sequence};
     var exec = new SessionCommand.Exec<>(new SessionId(1, 0), sequence, 0, command);
     return ((SessionReply.Applied<byte[]>) sessions.apply(exec, new Moment(2, 0))).result();
-  }
-
-  @Test
-  void aSessionSendsWhatTheArrayHadAtTheCall() {
-    CompletableFuture<SessionCommand<byte[]>> sent = new CompletableFuture<>();
-    Session<byte[], byte[]> session =
-        Session.resume(
-            (command, timeout) -> {
-              sent.complete(command);
-              return CompletableFuture.completedFuture(new SessionReply.Applied<>(new byte[0]));
-            },
-            new SessionId(1, 0),
-            1,
-            MINUTE);
-    byte[] refilled = {1};
-
-    var unused = session.exec(refilled);
-    refilled[0] = 2;
-
-    assertThat(((SessionCommand.Exec<byte[]>) sent.join()).command()).containsExactly(1);
   }
 
   @ParameterizedTest

@@ -1,6 +1,6 @@
 package io.github.multipaxos.client.remote;
 
-import io.github.multipaxos.transport.netty.tls.PemFiles;
+import io.github.multipaxos.transport.netty.credentials.PemFiles;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;

@@ -1,8 +1,6 @@
 package io.github.multipaxos.table.index;
 
-import io.github.multipaxos.failure.Codes;
-import io.github.multipaxos.table.format.IndexRule;
-import java.util.Objects;
+import io.github.multipaxos.table.format.DeclaredIndex;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -39,17 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param <V> the type of the table's values
  * @param <I> the type of the indexed values
  */
-public final class Index<V, I> {
-
-  static {
-    IndexRule.register(it -> ((Index<?, ?>) it).rule);
-  }
-
-  private final IndexRule rule;
-
-  private Index(IndexRule rule) {
-    this.rule = rule;
-  }
+public interface Index<V, I> {
 
   /**
    * Creates an index that allows duplicates.
@@ -62,20 +50,9 @@ public final class Index<V, I> {
    *     value. Once a replica has noticed two results for a row, its queries of the index fail
    *     until it restarts, and it stops at a command that relies on the index
    */
-  @SuppressWarnings("unchecked") // the function gets only the values of its table
-  public static <V, I> Index<V, I> of(
+  static <V, I> Index<V, I> of(
       String name, Class<I> type, Function<V, ? extends @Nullable I> function) {
-    Objects.requireNonNull(name, "an index needs a name, which is null");
-    Objects.requireNonNull(type, "an index needs a type, which is null");
-    Objects.requireNonNull(function, "an index needs a function, which is null");
-    if (!Codes.FORM.matcher(name).matches()) {
-      throw new IllegalArgumentException(
-          "'"
-              + name
-              + "' cannot name an index; use 1 to 64 ASCII letters, digits, '_', '.' and '-'");
-    }
-    return new Index<>(
-        new IndexRule(name, type, (Function<Object, @Nullable Object>) function, null));
+    return DeclaredIndex.of(name, type, function);
   }
 
   /**
@@ -85,9 +62,7 @@ public final class Index<V, I> {
    * <p>Before this call, a lambda needs the type of its parameter, as in {@code (User it) ->
    * it.mail()}.
    */
-  public Index<V, I> unique() {
-    return uniqueWhen(version -> true);
-  }
+  Index<V, I> unique();
 
   /**
    * Returns this index as unique in some command versions. There, a put that would give a row the
@@ -107,14 +82,9 @@ public final class Index<V, I> {
    * @param versions gets the {@linkplain io.github.multipaxos.Moment#commandVersion() command
    *     version} of the call, as in {@code version -> version >= 2}
    */
-  public Index<V, I> uniqueWhen(IntPredicate versions) {
-    Objects.requireNonNull(versions, "uniqueWhen(…) needs a condition, which is null");
-    return new Index<>(new IndexRule(rule.name(), rule.type(), rule.function(), versions));
-  }
+  Index<V, I> uniqueWhen(IntPredicate versions);
 
   /** Returns the name. */
   @Override
-  public String toString() {
-    return rule.name();
-  }
+  String toString();
 }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.commit.participant;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -79,7 +80,12 @@ public final class ParticipantCommand<C> {
   /** Returns the codec for the node, given that of the application's commands. */
   public static <C> Codec<ParticipantCommand<C>> codec(Codec<C> commands) {
     Objects.requireNonNull(commands, "commands");
-    return new Codec<>() {
+    return new Wrapper.Format<>() {
+      @Override
+      public String kind() {
+        return "participant";
+      }
+
       @Override
       public byte[] encode(ParticipantCommand<C> command) {
         return Fields.encode(FORMAT, out -> command.writeTo(out, commands));

@@ -40,13 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the application's command type
  * @param <R> the application's result type
  */
-public final class ParticipantMachine<C, R>
+public final class ParticipantMachine<C, R> extends Wrapper.Described
     implements OwningStateMachine<ParticipantCommand<C>, ParticipantReply<R>> {
-
-  static {
-    Wrapper.register(
-        ParticipantMachine.class, it -> new Wrapper("participant", it.machine, it::digestAround));
-  }
 
   private final Participant<C, R> machine;
   private final @Nullable OwningStateMachine<C, R> owner;
@@ -229,5 +224,10 @@ public final class ParticipantMachine<C, R>
   @Override
   public StateMachine<?, ?> innermost() {
     return machine.innermost();
+  }
+
+  @Override
+  protected Wrapper describe() {
+    return new Wrapper("participant", machine, this::digestAround);
   }
 }

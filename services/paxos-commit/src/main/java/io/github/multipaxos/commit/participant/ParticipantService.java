@@ -77,11 +77,19 @@ public final class ParticipantService {
   }
 
   /** Adds the queries and the feed of the application to a {@link ParticipantMachine}. */
-  private record Served<C, R, E>(ParticipantMachine<C, R> machine, ServiceMachine<C, R, E> inner)
+  private static final class Served<C, R, E> extends Wrapper.Described
       implements ServiceMachine<ParticipantCommand<C>, ParticipantReply<R>, E> {
+    private final ParticipantMachine<C, R> machine;
+    private final ServiceMachine<C, R, E> inner;
 
-    static {
-      Wrapper.register(Served.class, it -> Wrapper.of(it.machine).orElseThrow());
+    Served(ParticipantMachine<C, R> machine, ServiceMachine<C, R, E> inner) {
+      this.machine = machine;
+      this.inner = inner;
+    }
+
+    @Override
+    protected Wrapper describe() {
+      return Wrapper.of(machine).orElseThrow();
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Development;
-import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.parse.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

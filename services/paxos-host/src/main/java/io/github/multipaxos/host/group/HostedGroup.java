@@ -12,7 +12,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.StartProgress;
-import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.NodeSlot;
 import io.github.multipaxos.node.identity.FoundingPermit;
@@ -131,7 +131,7 @@ public final class HostedGroup implements Guest<PaxosNode<?, ?>> {
   @Override
   public void starting() throws IOException {
     replicas.reserve(group);
-    StartProgress progress = BuilderAccess.progressOf(builder);
+    StartProgress progress = NodeBuilder.of(builder).progress();
     progress.begin(options.clusterOf(group).name(), options.id()); // The metrics need the name.
     replicas.showStart(group, progress);
     try {

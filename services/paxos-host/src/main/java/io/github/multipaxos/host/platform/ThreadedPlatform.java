@@ -8,6 +8,7 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.node.base.Stop;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.NoPeers;
 import io.github.multipaxos.node.host.SharedThreads;
@@ -81,11 +82,11 @@ public final class ThreadedPlatform implements Platform {
     if (HostOptions.isMain(group)) {
       node.log(FileLog.in(path, options.logOf(group)))
           .transport(port == null ? new NoPeers() : port.main());
-      threads.tenancyApart(group, guest).assignTo(node);
+      NodeBuilder.of(node).placeIn(threads.tenancyApart(group, guest));
     } else {
       node.log(logs.in(group, path, options.logOf(group)))
           .transport(port == null ? new NoPeers() : port.group(group, options.transportOf(group)));
-      threads.tenancy(group, guest).assignTo(node);
+      NodeBuilder.of(node).placeIn(threads.tenancy(group, guest));
     }
   }
 

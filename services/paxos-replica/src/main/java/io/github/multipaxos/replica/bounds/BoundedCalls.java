@@ -128,7 +128,7 @@ public final class BoundedCalls {
     StackOverflowError explained =
         new StackOverflowError(
             "the call needs more than the "
-                + (node.stackBytes() >> 20)
+                + (node.limits().stackBytes() >> 20)
                 + " MiB of tables.stack; limit its input or its recursion");
     explained.setStackTrace(overflow.getStackTrace());
     return new Thrown(explained);

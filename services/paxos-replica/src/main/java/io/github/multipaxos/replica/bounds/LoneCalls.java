@@ -2,13 +2,15 @@ package io.github.multipaxos.replica.bounds;
 
 import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.wrapper.Calls;
-import io.github.multipaxos.wrapper.QueryPool;
+import io.github.multipaxos.wrapper.TableLimits;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the node of a machine that a test or a simulation calls by itself. */
 public record LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat, boolean hasKeyRows)
     implements Calls {
+
+  private static final TableLimits LIMITS = TableLimits.defaults();
 
   public LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat) {
     this(mustTimersAdvance, mayTimersRepeat, /* hasKeyRows= */ true);
@@ -26,13 +28,8 @@ public record LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat, bool
   public void onSecondOverflow() {}
 
   @Override
-  public long stackBytes() {
-    return LargeStack.DEFAULT_CALL_BYTES;
-  }
-
-  @Override
   public void onLargeStack(Runnable task) {
-    LargeStack.runToEnd(new Thread(null, task, "paxos-stack", stackBytes()));
+    LargeStack.runToEnd(new Thread(null, task, "paxos-stack", LIMITS.stackBytes()));
   }
 
   @Override
@@ -41,7 +38,7 @@ public record LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat, bool
   }
 
   @Override
-  public QueryPool queries() {
-    return QueryPool.COMMON;
+  public TableLimits limits() {
+    return LIMITS;
   }
 }

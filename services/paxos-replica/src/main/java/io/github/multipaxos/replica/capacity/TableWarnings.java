@@ -7,7 +7,6 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
-import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.table.store.EndedSessions;
 import io.github.multipaxos.table.store.Finding;
 import io.github.multipaxos.table.store.Store;
@@ -118,7 +117,8 @@ public final class TableWarnings {
     lastException = cause.getClass();
     lastMillis = at.timeMillis();
     if (isRunning) {
-      logs.computeIfAbsent(new Kind(call, cause.getClass()), any -> new RareWarning(Replica.class))
+      logs.computeIfAbsent(
+              new Kind(call, cause.getClass()), any -> new RareWarning(TableWarnings.class))
           .log(
               call
                   + " has thrown and is undone, and the replica goes on"
@@ -138,7 +138,7 @@ public final class TableWarnings {
     if (isRunning
         && finding.code().equals(NodeWarning.UNSAFE_STATE)
         && loggedFindings.add(finding.kind())) {
-      AsyncLogger.of(Replica.class).warn("{}", warning, finding.cause());
+      AsyncLogger.of(TableWarnings.class).warn("{}", warning, finding.cause());
     }
     return warning;
   }

@@ -3,7 +3,7 @@ package io.github.multipaxos.replica.check;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.codec.CborCodec;
-import io.github.multipaxos.codec.CborView;
+import io.github.multipaxos.codec.cbor.CborView;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.testkit.replay.AnswerTypes;
 import io.github.multipaxos.testkit.replay.SavedDetails;

@@ -9,7 +9,7 @@ import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.EncodesQueries;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.replica.run.RecordRunner;
@@ -18,8 +18,8 @@ import io.github.multipaxos.replica.run.StateWarnings;
 import io.github.multipaxos.replica.run.TableParts;
 import io.github.multipaxos.replica.run.TableRunner;
 import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.types.MachineAccess;
 import io.github.multipaxos.replica.types.MachineTypes;
-import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.table.store.StoreFailure;
@@ -74,7 +74,7 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
       ". Its function must depend only on the row, so look there for a clock, a random number or a"
           + " field that changes. To find rows by age, store at.timeMillis() in the row, and index that";
 
-  private final Supplier<? extends RecordMachine<S, C, R>> machines;
+  private final Supplier<? extends ReplicaMachine<S, C, R>> machines;
   private final MachineTypes<S, C, R> types;
   private final AtomicReference<@Nullable String> problem;
   private final int maxVersion;
@@ -100,9 +100,9 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
    * @param maxVersion the newest command version that it admits to
    */
   public CheckedMachine(
-      RecordMachine<S, C, R> machine,
+      ReplicaMachine<S, C, R> machine,
       MachineTypes<S, C, R> types,
-      Supplier<? extends RecordMachine<S, C, R>> machines,
+      Supplier<? extends ReplicaMachine<S, C, R>> machines,
       AtomicReference<@Nullable String> problem,
       int maxVersion) {
     super(machine, types);
@@ -113,11 +113,11 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
     this.types = types;
     this.problem = problem;
     this.maxVersion = maxVersion;
-    ReplicaAccess.get().observe(machine, types, this::onEvent);
+    MachineAccess.of(machine).observe(types, this::onEvent);
     S initial = runner().state();
     awaitNextMillisecond();
-    RecordMachine<S, C, R> second = machines.get();
-    ReplicaAccess.get().observe(second, types, this::onEvent);
+    ReplicaMachine<S, C, R> second = machines.get();
+    MachineAccess.of(second).observe(types, this::onEvent);
     used = new ServedMachine<>(second, types);
     used.moveToTemporaryFiles(/* batchBytes= */ 0);
     types
@@ -308,8 +308,8 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
 
   private ServedMachine<S, C, R> twin() {
     if (twin == null || stepsLeft < 0) {
-      RecordMachine<S, C, R> fresh = machines.get();
-      ReplicaAccess.get().observe(fresh, types, this::onEvent);
+      ReplicaMachine<S, C, R> fresh = machines.get();
+      MachineAccess.of(fresh).observe(types, this::onEvent);
       ServedMachine<S, C, R> served = new ServedMachine<>(fresh, types);
       try {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -328,7 +328,7 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
   }
 
   /** A restore has just built the indexes of the other machine from the rows of this one. */
-  private void compareIndexes(RecordMachine<S, C, R> restored) {
+  private void compareIndexes(ReplicaMachine<S, C, R> restored) {
     if (machine() instanceof TableMachine<S, C, R> own
         && restored instanceof TableMachine<S, C, R> other) {
       Transactions.of(own)

@@ -4,10 +4,10 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TestCluster;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.migration.StepTrial;
-import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.Optional;
@@ -59,8 +59,8 @@ public final class MigrationRehearsal {
         .apply(replica)
         .flatMap(
             it -> {
-              ReplicaAccess.get()
-                  .millisToDeadline(replica)
+              ReplicaHandle.of(replica)
+                  .millisToDeadline()
                   .join(); // It must have applied the last step.
               return it.migrations().due(replica.node().commandVersion());
             });

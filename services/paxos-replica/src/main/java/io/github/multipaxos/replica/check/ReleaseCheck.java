@@ -5,8 +5,8 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replay;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.replay.ReplayedMachine;
 import io.github.multipaxos.testkit.replay.HashCheck;
@@ -61,7 +61,7 @@ final class ReleaseCheck<S, C, R> {
       boolean isOfThisCode,
       List<String> doubts) {}
 
-  private final Supplier<? extends RecordMachine<S, C, R>> machines;
+  private final Supplier<? extends ReplicaMachine<S, C, R>> machines;
   private final TestLog data;
   private final SavedRelease saved;
   private final int freeVersion;
@@ -91,7 +91,7 @@ final class ReleaseCheck<S, C, R> {
   ReleaseCheck(
       Path file,
       SavedRelease saved,
-      Supplier<? extends RecordMachine<S, C, R>> machines,
+      Supplier<? extends ReplicaMachine<S, C, R>> machines,
       int freeVersion)
       throws IOException {
     this.machines = machines;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.replica.check;
 
 import io.github.multipaxos.node.base.StateMachineFailure;
-import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.types.Generics;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.testkit.replay.SavedRelease;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param warnings gets what a user should know although the test passes
  */
 public record SavedReleases<S, C, R>(
-    Supplier<? extends RecordMachine<S, C, R>> machines, Consumer<String> warnings) {
+    Supplier<? extends ReplicaMachine<S, C, R>> machines, Consumer<String> warnings) {
 
   /** Only the name decides, because a damaged release must not pass for some other file. */
   private static final Pattern IGNORED =
@@ -208,7 +208,7 @@ public record SavedReleases<S, C, R>(
   private List<String> commandsBeside(Set<Class<?>> covered) {
     Class<?> root =
         Generics.erased(
-            Generics.argumentsOf(machines.get().getClass(), RecordMachine.class).get(1));
+            Generics.argumentsOf(machines.get().getClass(), ReplicaMachine.class).get(1));
     return commandsOf(root)
         .filter(it -> covered.stream().noneMatch(it::isAssignableFrom))
         .map(Class::getSimpleName)

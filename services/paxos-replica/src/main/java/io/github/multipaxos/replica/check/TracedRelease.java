@@ -11,12 +11,13 @@ import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.node.base.StateMachineFailure;
-import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.replay.ReplayedMachine;
 import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.types.MachineAccess;
 import io.github.multipaxos.replica.types.MachineTypes;
-import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
@@ -93,7 +94,7 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
     }
   }
 
-  TracedRelease(RecordMachine<S, C, R> machine, TestLog data) throws IOException {
+  TracedRelease(ReplicaMachine<S, C, R> machine, TestLog data) throws IOException {
     super(machine, null);
     types = MachineTypes.of(machine);
     tables = machine instanceof TableMachine<S, C, R> own ? Transactions.of(own) : null;
@@ -101,11 +102,11 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
     log =
         LogReplay.of(
             data,
-            place -> start(SessionLimits.defaults(), place).close(),
+            place -> ReplicaHandle.startServing(this, SessionLimits.defaults(), place).close(),
             List.of(),
             this::commands);
     events = new TracedEvents(feed());
-    ReplicaAccess.get().observe(machine, types, this::onEvent);
+    MachineAccess.of(machine).observe(types, this::onEvent);
   }
 
   LogReplay<?, ?> log() {

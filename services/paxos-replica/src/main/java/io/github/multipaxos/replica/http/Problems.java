@@ -4,7 +4,7 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.RefusedException;
-import io.github.multipaxos.port.Problem;
+import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.retry.Failures;
 import java.util.Optional;
 import java.util.Set;

@@ -11,18 +11,17 @@ import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.logic.LinkedClient;
 import io.github.multipaxos.client.logic.Serial;
 import io.github.multipaxos.client.logic.TraceHeaders;
+import io.github.multipaxos.client.port.CallSource;
+import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.codec.cbor.StateExaminer;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.port.CallSource;
-import io.github.multipaxos.port.Problem;
-import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.Results;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.format.PlainSchemas;
 import io.github.multipaxos.table.format.PlainType;
-import io.github.multipaxos.table.schema.CodecAccess;
 import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.lang.reflect.Type;
@@ -48,7 +47,7 @@ public final class ReplicaCalls extends CallSource {
   private final Map<Class<?>, Type> results;
   private final Converter<?>[] converters;
   private final Supplier<? extends PaxosClient<?, ?, ?>> client;
-  private final Problems problems = new Problems(AsyncLogger.of(Replica.class)::warn);
+  private final Problems problems = new Problems(AsyncLogger.of(ReplicaCalls.class)::warn);
   private @Nullable SortedMap<String, RequestType> requests;
 
   /**
@@ -143,8 +142,8 @@ public final class ReplicaCalls extends CallSource {
       this.name = name;
       this.isCommand = Command.class.isAssignableFrom(request);
       this.loader = request.getClassLoader();
-      this.request = CodecAccess.get().plainTypeOf(request, converters);
-      this.result = CodecAccess.get().plainTypeOf(result, converters);
+      this.request = StateExaminer.plainTypeOf(request, converters);
+      this.result = StateExaminer.plainTypeOf(result, converters);
       this.resultCodec = Results.of(result, converters).codec();
     }
 

@@ -7,7 +7,6 @@ import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.table.store.KeyRows;
 import io.github.multipaxos.table.store.KeyRows.Use;
@@ -24,7 +23,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idempotency keys of a {@link TableMachine}, with their outcomes (rules SV6 to SV8). Used
+ * The idempotency keys of a {@code TableMachine}, with their outcomes (rules SV6 to SV8). Used
  * between two calls, by the thread that applies.
  */
 public final class IdempotencyKeys {

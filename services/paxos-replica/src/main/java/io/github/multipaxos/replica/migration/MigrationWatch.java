@@ -5,11 +5,10 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
-import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.types.ValueText;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.NewerRowException;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.MigrationName;
@@ -69,7 +68,7 @@ public final class MigrationWatch {
   /** The rows that the steps had migrated by a time of the replicated clock. */
   private record Sample(long millis, long rows) {}
 
-  private static final Logger LOG = AsyncLogger.of(Replica.class);
+  private static final Logger LOG = AsyncLogger.of(MigrationWatch.class);
   private static final long WINDOW_MILLIS = 10_000;
   private static final long SAMPLE_MILLIS = 100;
 
@@ -91,8 +90,8 @@ public final class MigrationWatch {
   private final Supplier<@Nullable Capacity> capacity;
   private final LongSupplier clock;
   private final Function<String, Schema.Part> tables;
-  private final RareWarning hangs = new RareWarning(Replica.class);
-  private final RareWarning failures = new RareWarning(Replica.class);
+  private final RareWarning hangs = new RareWarning(MigrationWatch.class);
+  private final RareWarning failures = new RareWarning(MigrationWatch.class);
   private final Deque<Sample> samples = new ArrayDeque<>();
   private @Nullable Seen last;
   private long rows;

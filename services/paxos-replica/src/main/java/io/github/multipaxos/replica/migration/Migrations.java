@@ -3,8 +3,6 @@ package io.github.multipaxos.replica.migration;
 import io.github.multipaxos.MigrationProgress;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.envelope.MigrationStep;
-import io.github.multipaxos.replica.Migration;
-import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.bounds.BoundedCalls;
 import io.github.multipaxos.table.store.MigrationCursors;
 import io.github.multipaxos.table.store.MigrationCursors.PaxosCursor;
@@ -25,7 +23,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The migrations that a {@link TableMachine} has declared. It runs their steps (rules RL8 and RL9).
+ * The migrations that a {@code TableMachine} has declared. It runs their steps (rules RL8 and RL9).
  * The declarations precede the start, after which any thread may ask how far they are.
  */
 public final class Migrations implements MigrationState {
@@ -44,7 +42,7 @@ public final class Migrations implements MigrationState {
 
   private final Store<?> store;
   private final Feed.Driver events;
-  private final Map<MigrationName, Migration<Object, Object>> declared = new LinkedHashMap<>();
+  private final Map<MigrationName, RowFunction> declared = new LinkedHashMap<>();
   private @Nullable FailedRow failure;
   private volatile @Nullable Call call;
   private int oldestVersion = 1;
@@ -64,7 +62,7 @@ public final class Migrations implements MigrationState {
     maxUndoBytes = maxBytes / UNDO_SHARE;
   }
 
-  public void declare(int version, Object table, Migration<Object, Object> function) {
+  public void declare(int version, Object table, RowFunction function) {
     declared.put(store.declareMigration(version, table), function);
   }
 
@@ -246,7 +244,7 @@ public final class Migrations implements MigrationState {
    * @param mayGoOn is asked before each row, with the number of rows done
    */
   Outcome runWhile(MigrationStep step, Moment at, IntPredicate mayGoOn) {
-    Migration<Object, Object> function = declared.get(step.migration());
+    RowFunction function = declared.get(step.migration());
     if (function == null || !isInForce(step, at)) {
       return new Outcome(0, null);
     }
@@ -265,11 +263,7 @@ public final class Migrations implements MigrationState {
   }
 
   private boolean migrate(
-      MigrationName name,
-      Migration<Object, Object> function,
-      Object key,
-      Supplier<Object> value,
-      Moment at) {
+      MigrationName name, RowFunction function, Object key, Supplier<Object> value, Moment at) {
     Store<?>.Savepoint rows = store.savepoint();
     Runnable dropEvents = events.savepoint();
     call = new Call(name, key, Thread.currentThread());
@@ -287,5 +281,11 @@ public final class Migrations implements MigrationState {
     } finally {
       call = null;
     }
+  }
+
+  /** The function of a migration. */
+  public interface RowFunction {
+    /** Migrates one row. */
+    void migrate(Object key, Object value, Moment at);
   }
 }

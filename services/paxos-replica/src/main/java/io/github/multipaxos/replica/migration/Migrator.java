@@ -11,7 +11,7 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
-import io.github.multipaxos.task.Stall;
+import io.github.multipaxos.replica.capacity.Stall;
 import io.github.multipaxos.task.SteppedTask;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.List;

@@ -4,14 +4,13 @@ import io.github.multipaxos.Grant;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.logging.RareWarning;
-import io.github.multipaxos.replica.Delivery;
-import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.capacity.Stall;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.EndedVersionException;
 import io.github.multipaxos.table.store.StoredBytes;
-import io.github.multipaxos.task.Stall;
 import io.github.multipaxos.task.SteppedTask;
 import java.time.Duration;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -95,8 +94,8 @@ public final class Outbox<V> implements SteppedTask {
 
   private final Source source;
   private final Node<V> node;
-  private final Delivery<V> consumer;
-  private final RareWarning log = new RareWarning(Replica.class);
+  private final Receiver<V> consumer;
+  private final RareWarning log = new RareWarning(Outbox.class);
   private final ComparedRows<V> versions = new ComparedRows<>();
   private final LongConsumer onHashed;
   private final BatchSize size;
@@ -107,7 +106,7 @@ public final class Outbox<V> implements SteppedTask {
   private volatile @Nullable Wait call;
   private volatile boolean isUnconfirmed;
 
-  public Outbox(Source source, Node<V> node, Delivery<V> consumer, int maxRows) {
+  public Outbox(Source source, Node<V> node, Receiver<V> consumer, int maxRows) {
     this.size = new BatchSize(maxRows, node.nanos.getAsLong());
     this.stall = new Stall(node.nanos);
     this.source = source;
@@ -380,5 +379,11 @@ public final class Outbox<V> implements SteppedTask {
                 + (waitingRows > 0 ? waitingRows : "its")
                 + " rows, because "
                 + why));
+  }
+
+  /** Takes the rows of an outbox to another system. */
+  public interface Receiver<V> {
+    /** Delivers a batch, or throws. */
+    void deliver(NavigableMap<Long, V> batch, Grant grant) throws Exception;
   }
 }

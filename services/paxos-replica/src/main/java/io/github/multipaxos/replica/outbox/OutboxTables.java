@@ -1,6 +1,6 @@
 package io.github.multipaxos.replica.outbox;
 
-import io.github.multipaxos.table.schema.Schema;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.table.store.Store;
 import java.util.List;
 import java.util.Map;

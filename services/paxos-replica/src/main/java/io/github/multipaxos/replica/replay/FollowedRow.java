@@ -2,7 +2,7 @@ package io.github.multipaxos.replica.replay;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.replica.Replay;
-import io.github.multipaxos.replica.types.ReplicaAccess;
+import io.github.multipaxos.replica.run.ReplayPlan;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.table.store.StoredBytes;
@@ -46,7 +46,7 @@ final class FollowedRow {
   void after(String call, Object argument, Moment at) {
     Object before = value;
     if (hasChanged()) {
-      changes.add(ReplicaAccess.get().change(at, call + argument, before, value));
+      changes.add(new Replay.Change(at, call + argument, before, value));
     }
   }
 

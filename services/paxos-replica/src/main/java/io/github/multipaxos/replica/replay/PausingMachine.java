@@ -2,7 +2,7 @@ package io.github.multipaxos.replica.replay;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.logic.EncodesQueries;
-import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionId;
@@ -22,7 +22,7 @@ final class PausingMachine<S, C, R> extends ServedMachine<S, C, R> implements En
 
   private final PausingClock clock;
 
-  PausingMachine(RecordMachine<S, C, R> machine, PausingClock clock) {
+  PausingMachine(ReplicaMachine<S, C, R> machine, PausingClock clock) {
     super(machine, MachineTypes.of(machine));
     this.clock = clock;
   }

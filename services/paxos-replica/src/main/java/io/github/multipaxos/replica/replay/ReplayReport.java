@@ -6,7 +6,6 @@ import io.github.multipaxos.log.tool.StoredData;
 import io.github.multipaxos.replica.Replay;
 import io.github.multipaxos.replica.ReplayError;
 import io.github.multipaxos.replica.TableMachine;
-import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.testkit.replay.HashCheck;
 import io.github.multipaxos.testkit.replay.LogReplay;
 import java.time.Instant;
@@ -40,8 +39,7 @@ final class ReplayReport {
     if (start < data.newestSnapshot()) {
       addAdviceOnOldCommands(log.moment().slot() + 1);
     }
-    return ReplicaAccess.get()
-        .error(replay(machine.firstUndone(), Replay.Hash.NOT_COMPARED, null), cause);
+    return new ReplayError(replay(machine.firstUndone(), Replay.Hash.NOT_COMPARED, null), cause);
   }
 
   /**
@@ -66,7 +64,7 @@ final class ReplayReport {
     }
     addAdviceOnOldCommands(fatal.slot());
     Replay.Failure first = machine.firstUndone() == null ? fatal : machine.firstUndone();
-    return ReplicaAccess.get().error(replay(first, hash, null), fatal.exception());
+    return new ReplayError(replay(first, hash, null), fatal.exception());
   }
 
   /**
@@ -104,7 +102,7 @@ final class ReplayReport {
     Replay.Failure first = machine.firstUndone();
     Replay<S> replay = replay(first, hash, state);
     if (differs) {
-      throw ReplicaAccess.get().error(replay, first == null ? null : first.exception());
+      throw new ReplayError(replay, first == null ? null : first.exception());
     }
     return replay;
   }
@@ -200,15 +198,8 @@ final class ReplayReport {
     if (data.isInUse()) {
       add("note", "a node is running on this directory, so its log may go further by now");
     }
-    return ReplicaAccess.get()
-        .replay(
-            log.moment(),
-            machine.commands(),
-            first,
-            hash,
-            state,
-            String.join("\n", lines),
-            changes);
+    return new Replay<>(
+        log.moment(), machine.commands(), first, hash, state, String.join("\n", lines), changes);
   }
 
   private static String count(long count, String noun) {

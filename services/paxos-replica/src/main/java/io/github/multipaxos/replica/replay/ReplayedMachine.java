@@ -4,15 +4,15 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.ApplyFailure;
-import io.github.multipaxos.codec.CborState;
-import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.codec.cbor.CborState;
 import io.github.multipaxos.replica.Replay;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.run.RecordRunner;
+import io.github.multipaxos.replica.run.ReplayPlan;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
-import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.wrapper.Rerun;
@@ -38,12 +38,12 @@ public class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
   private final @Nullable FollowedRow followed;
   private Moment now = new Moment(0, 0);
 
-  public ReplayedMachine(RecordMachine<S, C, R> machine, ReplayPlan.@Nullable Row row) {
+  public ReplayedMachine(ReplicaMachine<S, C, R> machine, ReplayPlan.@Nullable Row row) {
     this(machine, MachineTypes.of(machine), row);
   }
 
   private ReplayedMachine(
-      RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types, ReplayPlan.@Nullable Row row) {
+      ReplicaMachine<S, C, R> machine, MachineTypes<S, C, R> types, ReplayPlan.@Nullable Row row) {
     super(machine, types);
     type = types.state();
     if (machine instanceof TableMachine<S, C, R> tables) {
@@ -90,9 +90,7 @@ public class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
       commands--;
       throw e;
     } catch (RuntimeException | Error e) {
-      fatal =
-          ReplicaAccess.get()
-              .failure(at, "a command", Keyed.inner(command), RecordRunner.thrownBy(e));
+      fatal = new Replay.Failure(at, "a command", Keyed.inner(command), RecordRunner.thrownBy(e));
       throw e;
     }
   }
@@ -115,14 +113,14 @@ public class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
     } catch (Rerun e) {
       throw e;
     } catch (RuntimeException | Error e) {
-      fatal = ReplicaAccess.get().failure(at, name, null, e);
+      fatal = new Replay.Failure(at, name, null, e);
       throw e;
     }
   }
 
   private void onUndone(String call, @Nullable C command, Throwable cause, Moment at) {
     if (!(cause instanceof RefusedException) && undone++ == 0) {
-      firstUndone = ReplicaAccess.get().failure(at, call, command, cause);
+      firstUndone = new Replay.Failure(at, call, command, cause);
     }
   }
 

@@ -2,9 +2,11 @@ package io.github.multipaxos.replica.replay;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.TestCluster;
+import io.github.multipaxos.replica.member.ReplicaHandle;
+import io.github.multipaxos.replica.run.ReplayPlan;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
@@ -35,12 +37,12 @@ public final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R
   public static final PaxosConfig WITHOUT_UPGRADES =
       WITHOUT_SNAPSHOTS.with(Settings.of(Map.of("upgrade-delay", "0s")));
 
-  private final Supplier<? extends RecordMachine<S, C, R>> machines;
+  private final Supplier<? extends ReplicaMachine<S, C, R>> machines;
   private final SessionLimits limits;
   private final PausingClock clock;
 
   private ReplayedNodes(
-      Supplier<? extends RecordMachine<S, C, R>> machines, SessionLimits limits, Instant begin) {
+      Supplier<? extends ReplicaMachine<S, C, R>> machines, SessionLimits limits, Instant begin) {
     super("memory", null);
     this.machines = machines;
     this.limits = limits;
@@ -49,7 +51,7 @@ public final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R
 
   public static <S, C, R> ClusterFixture<Replica<S, C, R>> start(
       Replayer.Outcome<S> from,
-      Supplier<? extends RecordMachine<S, C, R>> machines,
+      Supplier<? extends ReplicaMachine<S, C, R>> machines,
       ReplayPlan options) {
     Instant time = from.replay().time(); // data without any command has none
     Instant begin = time.equals(Instant.EPOCH) ? Instant.now() : time;
@@ -69,8 +71,8 @@ public final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R
       throws IOException {
     var served = new PausingMachine<>(machines.get(), clock);
     served.moveToTemporaryFiles(Backing.BATCH_BYTES);
-    return served.startInTest(
-        limits, place.andThen(node -> clock.attach(node.config(WITHOUT_UPGRADES))));
+    return ReplicaHandle.startInTest(
+        served, limits, place.andThen(node -> clock.attach(node.config(WITHOUT_UPGRADES))));
   }
 
   @Override

@@ -5,11 +5,12 @@ import io.github.multipaxos.log.tool.StoredData;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.StateMachineFailure;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replay;
 import io.github.multipaxos.replica.ReplayError;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.TestCluster;
-import io.github.multipaxos.replica.types.ReplicaAccess;
+import io.github.multipaxos.replica.member.ReplicaHandle;
+import io.github.multipaxos.replica.run.ReplayPlan;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.replay.LogReplay;
@@ -42,7 +43,7 @@ public final class Replayer<S, C, R> {
 
   private Replayer(
       StoredData data,
-      RecordMachine<S, C, R> fresh,
+      ReplicaMachine<S, C, R> fresh,
       ReplayPlan options,
       long start,
       List<CommandName> skipped)
@@ -54,7 +55,7 @@ public final class Replayer<S, C, R> {
     log =
         LogReplay.of(
             data,
-            place -> served.start(options.limits(), place).close(),
+            place -> ReplicaHandle.startServing(served, options.limits(), place).close(),
             skipped,
             served::commands);
     report = new ReplayReport(data, start, served, log);
@@ -68,7 +69,7 @@ public final class Replayer<S, C, R> {
    */
   public static <S, C, R> Outcome<S> replay(
       Path source,
-      Supplier<? extends RecordMachine<S, C, R>> machines,
+      Supplier<? extends ReplicaMachine<S, C, R>> machines,
       ReplayPlan options,
       int size)
       throws IOException {
@@ -88,7 +89,7 @@ public final class Replayer<S, C, R> {
   /** Returns null if only the newest snapshot needs no code that the release has deleted. */
   private static <S, C, R> @Nullable Outcome<S> fromOlder(
       StoredData data,
-      Supplier<? extends RecordMachine<S, C, R>> machines,
+      Supplier<? extends ReplicaMachine<S, C, R>> machines,
       ReplayPlan options,
       int size,
       List<Long> starts)
@@ -213,7 +214,7 @@ public final class Replayer<S, C, R> {
     Moment last = log.moment();
     Moment at = new Moment(last.slot() + 1, last.timeMillis(), last.commandVersion());
     return report.stopped(
-        ReplicaAccess.get().failure(at, "reading a command", null, cause),
+        new Replay.Failure(at, "reading a command", null, cause),
         log.refusal().orElse(failure.summary()));
   }
 }

@@ -1,15 +1,12 @@
 package io.github.multipaxos.replica.run;
 
-import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
-import io.github.multipaxos.replica.RecordMachine;
-import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.replica.types.MachineAccess;
+import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -31,21 +28,12 @@ public final class MachineFields {
           "Immutable|^java\\.util\\.Collections\\$(Empty|Singleton|Unmodifiable)"
               + "|^kotlin\\.collections\\.Empty");
 
-  /** A snapshot that leads back to its machine, because a proxy of that has only empty fields. */
-  public record Captured(RecordMachine<?, ?, ?> source, Snapshot content) implements Snapshot {
-    @Override
-    public void writeTo(OutputStream out) throws IOException {
-      content.writeTo(out);
-    }
-  }
-
   private MachineFields() {}
 
   /** Checks a machine without tables, unless it restores itself and so looks after its fields. */
-  static void checkRecords(RecordMachine<?, ?, ?> machine) {
+  static void checkRecords(MachineBase<?, ?, ?> machine) {
     if (ownClassesOf(machine).noneMatch(MachineFields::declaresRestore)) {
-      boolean isProxy = isGenerated(machine.getClass());
-      check(isProxy && machine.snapshot() instanceof Captured it ? it.source : machine, List.of());
+      check(MachineAccess.of(machine).machine(), List.of());
     }
   }
 
@@ -54,7 +42,7 @@ public final class MachineFields {
    *
    * @param components those of its state that stay the same objects, so that a field may have them
    */
-  static void check(RecordMachine<?, ?, ?> machine, List<?> components) {
+  static void check(MachineBase<?, ?, ?> machine, List<?> components) {
     List<String> refused =
         ownClassesOf(machine)
             .flatMap(it -> Stream.of(it.getDeclaredFields()))
@@ -74,9 +62,7 @@ public final class MachineFields {
   /** Leaves out the classes of the library, and the subclass that a framework has generated. */
   private static Stream<Class<?>> ownClassesOf(Object machine) {
     return Stream.<Class<?>>iterate(
-            machine.getClass(),
-            it -> it != RecordMachine.class && it != TableMachine.class,
-            Class::getSuperclass)
+            machine.getClass(), it -> !MachineAccess.isOfLibrary(it), Class::getSuperclass)
         .filter(it -> !isGenerated(it));
   }
 

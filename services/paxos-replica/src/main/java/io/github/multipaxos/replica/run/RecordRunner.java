@@ -3,13 +3,12 @@ package io.github.multipaxos.replica.run;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.RefusedException;
-import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.cbor.CborState;
+import io.github.multipaxos.failure.TimerPolls;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
-import io.github.multipaxos.node.base.TimerPolls;
-import io.github.multipaxos.replica.RecordMachine;
-import io.github.multipaxos.replica.Replica;
-import io.github.multipaxos.replica.types.ReplicaAccess;
+import io.github.multipaxos.replica.types.MachineAccess;
+import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.replica.types.UncopiedResult;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.wrapper.Sampler;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Runs a {@link RecordMachine}, whose state the application changes in place. Nothing can be
+ * Runs a {@code RecordMachine}, whose state the application changes in place. Nothing can be
  * undone, so an exception stops the replica, and the state is copied to be compared.
  *
  * @param <S> the type of the state
@@ -31,16 +30,15 @@ public final class RecordRunner<S, C, R> implements Runner<S, C> {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
-  private final ReplicaAccess access = ReplicaAccess.get();
-  private final RecordMachine<S, C, R> machine;
+  private final MachineBase<S, C, R> machine;
   private final CborState<S> type;
   private final TimedRequests timed;
   private final StateWarnings warnings = new StateWarnings(it -> LOG.warn("{}", it));
   private final StateComparison<S> comparison;
-  private final RareWarning refusals = new RareWarning(Replica.class);
+  private final RareWarning refusals = new RareWarning(RecordRunner.class);
 
   RecordRunner(
-      RecordMachine<S, C, R> machine,
+      MachineBase<S, C, R> machine,
       CborState<S> type,
       LongSupplier ownDigest,
       TimedRequests timed) {
@@ -53,6 +51,12 @@ public final class RecordRunner<S, C, R> implements Runner<S, C> {
 
   @Override
   public Object run(C command, @Nullable SessionId session, Moment at) {
+    Object reply = replyTo(command, session, at);
+    timed.onCommand(command, reply);
+    return reply;
+  }
+
+  private Object replyTo(C command, @Nullable SessionId session, Moment at) {
     comparison.onChange();
     S before = state();
     R result;
@@ -81,7 +85,7 @@ public final class RecordRunner<S, C, R> implements Runner<S, C> {
     S set = state();
     S adopted = set == before ? set : type.adopt(set, before);
     if (adopted != set) {
-      access.setState(machine, adopted);
+      MachineAccess.of(machine).setState(adopted);
     }
   }
 
@@ -154,7 +158,7 @@ public final class RecordRunner<S, C, R> implements Runner<S, C> {
 
   @Override
   public S state() {
-    return access.stateOf(machine);
+    return MachineAccess.of(machine).state();
   }
 
   Sampler sampler() {

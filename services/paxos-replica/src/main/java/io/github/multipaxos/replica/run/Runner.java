@@ -3,6 +3,7 @@ package io.github.multipaxos.replica.run;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.wrapper.Commands;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of the state
  * @param <C> the command type
  */
-public interface Runner<S, C> {
+public interface Runner<S, C> extends Commands<C, SessionId, Object> {
 
   /** Applies a command, and returns its copied result or what takes the place of that. */
+  @Override
   Object run(C command, @Nullable SessionId session, Moment at);
 
   void onTime(Moment at);

@@ -1,43 +1,41 @@
 package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.PooledQuery;
+import io.github.multipaxos.client.logic.ServedTables;
+import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.client.member.ServiceMachine;
-import io.github.multipaxos.codec.CborState;
-import io.github.multipaxos.replica.RecordMachine;
-import io.github.multipaxos.replica.Replica;
-import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.client.timing.RequestTimes;
+import io.github.multipaxos.codec.cbor.CborState;
 import io.github.multipaxos.replica.migration.StepTrial;
+import io.github.multipaxos.replica.types.MachineAccess;
+import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.replica.types.MachineTypes;
-import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.replica.types.Results;
 import io.github.multipaxos.replica.types.UncopiedResult;
 import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionId;
-import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.AnswerSchema;
-import io.github.multipaxos.wrapper.Parts;
+import io.github.multipaxos.wrapper.Commands;
+import io.github.multipaxos.wrapper.MachineParts;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RecordMachine} as its endpoint runs it: a refusal becomes a result, nothing of the live
+ * A {@code RecordMachine} as its endpoint runs it: a refusal becomes a result, nothing of the live
  * state leaves, and a large state gets a digest. The machine may be a proxy, so this class uses
  * only its public and protected methods.
  *
@@ -46,42 +44,50 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result type
  */
 public class ServedMachine<S, C, R>
-    implements ServiceMachine<C, Object, Object>, Parts, Wrapper.Adapter {
+    implements ServiceMachine<C, Object, Object>,
+        MachineParts.Owner,
+        Commands.Owner<C, SessionId, Object>,
+        ServedTables<C>,
+        Wrapper.Adapter {
 
-  private final RecordMachine<S, C, R> machine;
+  private final MachineBase<S, C, R> machine;
   private final CborState<S> type;
   private final Results results;
   private final TimedRequests timed;
   private final Runner<S, C> runner;
   private final @Nullable TableParts<S, C> tables;
-  private final List<Object> parts = new ArrayList<>();
+  private final MachineParts parts;
   private final boolean decidesRenewals;
   private final boolean limitsResults;
   private final Map<Class<?>, Type> typedResults;
-  private boolean isInTest;
 
-  public ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
+  public ServedMachine(MachineBase<S, C, R> machine, MachineTypes<S, C, R> types) {
     this.machine = machine;
     this.type = types.state();
     this.results = types.results();
     this.typedResults = types.typedResults();
     this.timed = new TimedRequests(types.requests(), /* hasPool= */ types.tables() != null);
-    parts.add(timed.times());
+
     // A machine that publishes nothing has the default type of events, and may choose another.
-    boolean hasEvents = ReplicaAccess.get().eventTypeOf(machine) != String.class;
-    parts.add(
+    boolean hasEvents = MachineAccess.of(machine).eventType() != String.class;
+    var answers =
         new AnswerSchema(
-            results.namesByStoredName(), hasEvents ? types.service().events().names() : Set.of()));
-    if (machine instanceof TableMachine<S, C, R> own) {
-      this.tables = new TableParts<>(own, types, this::ownDigest, timed);
+            results.namesByStoredName(), hasEvents ? types.service().events().names() : Set.of());
+    if (MachineAccess.of(machine).hasTables()) {
+      this.tables = new TableParts<>(machine, types, this::ownDigest, timed);
       this.runner = tables.runner();
-      parts.addAll(tables.all());
-      Optional.ofNullable(types.declaredResults()).ifPresent(parts::add);
+      this.parts =
+          new MachineParts(
+              answers,
+              types.declaredResults(),
+              tables.sampler(),
+              timed.times().apply(),
+              tables.forNode());
     } else {
       RecordRunner<S, C, R> records = new RecordRunner<>(machine, type, this::ownDigest, timed);
       this.tables = null;
       this.runner = records;
-      parts.add(records.sampler());
+      this.parts = new MachineParts(answers, null, records.sampler(), timed.times().apply(), null);
     }
     this.decidesRenewals = overrides(machine, "mayRenew", SessionId.class, Moment.class);
     this.limitsResults = overrides(machine, "maxCachedResultBytes", Moment.class);
@@ -97,30 +103,35 @@ public class ServedMachine<S, C, R>
     }
   }
 
-  /** Returns a machine for the simulator, which has no place for a failure among the results. */
-  public static <S, C, R> ServedMachine<S, C, R> simulated(
-      TableMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
-    return new ServedMachine<>(machine, types) {
-      @Override
-      @SuppressWarnings("NullAway") // any result may be null
-      public Object run(C command, @Nullable SessionId session, Moment at) {
-        Object reply = super.run(command, session, at);
-        return ApplyFailure.failureOf(reply) == null ? reply : null;
-      }
-    };
+  @Override
+  public final MachineParts parts() {
+    return parts;
+  }
+
+  /**
+   * The sessions call the runner itself, unless a subclass observes the commands in {@link #run}.
+   */
+  @Override
+  public final Commands<C, SessionId, Object> commandRunner() {
+    return getClass() == ServedMachine.class ? runner : this::run;
   }
 
   @Override
-  public final <T> Optional<T> part(Class<T> type) {
-    for (Object part : parts) {
-      if (type.isInstance(part)) {
-        return Optional.of(type.cast(part));
-      }
-    }
-    return Optional.empty();
+  public final Optional<Trials.Subject<C>> trials() {
+    return tables().map(TableParts::runner);
   }
 
-  /** Returns the parts of a {@link TableMachine}; empty for another machine. */
+  @Override
+  public final Optional<PooledQuery.Source> queries() {
+    return tables().map(TableParts::queries);
+  }
+
+  /** Returns the times of the requests. */
+  public final RequestTimes times() {
+    return timed.times();
+  }
+
+  /** Returns the parts of a {@code TableMachine}; empty for another machine. */
   public final Optional<TableParts<S, C>> tables() {
     return Optional.ofNullable(tables);
   }
@@ -130,7 +141,7 @@ public class ServedMachine<S, C, R>
     return typedResults;
   }
 
-  public final RecordMachine<S, C, R> machine() {
+  public final MachineBase<S, C, R> machine() {
     return machine;
   }
 
@@ -141,34 +152,11 @@ public class ServedMachine<S, C, R>
 
   /** Returns the state as the application sees it. */
   public final S liveState() {
-    return ReplicaAccess.get().stateOf(machine);
+    return MachineAccess.of(machine).state();
   }
 
   public final Runner<S, C> runner() {
     return runner;
-  }
-
-  /** Starts a replica without a host. */
-  public final Replica<S, C, R> start(SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> place)
-      throws IOException {
-    return ReplicaAccess.get().start(this, limits, place);
-  }
-
-  /** Starts the replica of a test, which leaves no files if that fails. */
-  public final Replica<S, C, R> startInTest(
-      SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> place) throws IOException {
-    isInTest = true;
-    try {
-      return start(limits, place);
-    } catch (IOException | RuntimeException | Error e) {
-      closeFiles();
-      throw e;
-    }
-  }
-
-  /** Returns false in a test, which decides itself when the steps of migrations run. */
-  public final boolean migratesByItself() {
-    return !isInTest;
   }
 
   /** Moves the empty tables of a test to disk, if the application has that store (rule ST11). */
@@ -196,12 +184,10 @@ public class ServedMachine<S, C, R>
    * {@link UncopiedResult}.
    */
   public Object run(C command, @Nullable SessionId session, Moment at) {
-    Object reply = runner.run(command, session, at);
-    timed.onCommand(command, reply);
-    return reply;
+    return runner.run(command, session, at);
   }
 
-  /** Tries a step of a migration of a {@link TableMachine}; see {@link StepTrial.Maker}. */
+  /** Tries a step of a migration of a {@code TableMachine}; see {@link StepTrial.Maker}. */
   public StepTrial.Result tryStep(MigrationStep step, long budgetNanos, Moment at) {
     return tables().orElseThrow().runner().tryStep(step, budgetNanos, at);
   }

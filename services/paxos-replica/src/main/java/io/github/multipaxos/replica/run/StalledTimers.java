@@ -2,8 +2,8 @@ package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.replica.types.ValueText;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -4,8 +4,8 @@ import static io.github.multipaxos.StateMachine.NO_DIGEST;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
-import io.github.multipaxos.codec.CborState;
-import io.github.multipaxos.codec.StateSample;
+import io.github.multipaxos.codec.cbor.CborState;
+import io.github.multipaxos.codec.cbor.StateSample;
 import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.wrapper.ComponentSums;
 import io.github.multipaxos.wrapper.Sampler;

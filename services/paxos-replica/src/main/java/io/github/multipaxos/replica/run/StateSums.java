@@ -1,6 +1,6 @@
 package io.github.multipaxos.replica.run;
 
-import io.github.multipaxos.codec.StateSample;
+import io.github.multipaxos.codec.cbor.StateSample;
 import io.github.multipaxos.wrapper.ComponentSums;
 import io.github.multipaxos.wrapper.Sampler.Digest;
 import io.github.multipaxos.wrapper.Sampler.Values;

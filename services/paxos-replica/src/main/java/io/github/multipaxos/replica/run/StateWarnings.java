@@ -1,8 +1,8 @@
 package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.NodeWarning;
-import io.github.multipaxos.codec.CborState;
-import io.github.multipaxos.table.schema.CodecAccess;
+import io.github.multipaxos.codec.cbor.CborState;
+import io.github.multipaxos.codec.cbor.StateExaminer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -70,8 +70,7 @@ public final class StateWarnings {
                                     + " Store a copy"))
             .or(
                 () ->
-                    CodecAccess.get()
-                        .sharedArrayIn(type, state)
+                    StateExaminer.sharedArrayIn(type, state)
                         .map(
                             path ->
                                 path

@@ -2,17 +2,18 @@ package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.envelope.MigrationStep;
-import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.capacity.TableGauge;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.outbox.OutboxTables;
 import io.github.multipaxos.replica.types.CommandCodec;
+import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.wrapper.MachineParts;
 import io.github.multipaxos.wrapper.MigrationName;
+import io.github.multipaxos.wrapper.Sampler;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * The parts of a {@link TableMachine} that a replica runs. Each part answers the questions about
+ * The parts of a {@code TableMachine} that a replica runs. Each part answers the questions about
  * its own subject.
  */
 public final class TableParts<S, C> {
@@ -30,10 +31,10 @@ public final class TableParts<S, C> {
   private final TableQueries<S> queries;
   private final TableRunner<S, C> runner;
   private final OutboxTables<S> outboxes;
-  private final List<Object> all;
+  private final Sampler sampler;
 
   TableParts(
-      TableMachine<S, C, ?> machine,
+      MachineBase<S, C, ?> machine,
       MachineTypes<S, C, ?> types,
       LongSupplier digest,
       TimedRequests timed) {
@@ -43,20 +44,20 @@ public final class TableParts<S, C> {
     outboxes =
         new OutboxTables<>(
             Objects.requireNonNull(types.tables()), transactions.store(), transactions.removals);
-    all =
-        List.of(
-            runner,
-            runner.timerTurns(),
-            queries,
-            new TableSampler(transactions, digest, runner.migrationWatch(), outboxes),
-            new TableGauge(transactions.store(), transactions.warnings()),
-            transactions.migrations(),
-            transactions.store().backing());
+    sampler = new TableSampler(transactions, digest, runner.migrationWatch(), outboxes);
   }
 
-  /** Returns the parts that a node or an endpoint looks up by their interfaces. */
-  List<Object> all() {
-    return all;
+  Sampler sampler() {
+    return sampler;
+  }
+
+  MachineParts.Tables forNode() {
+    return new MachineParts.Tables(
+        runner,
+        runner.timerTurns(),
+        new TableGauge(transactions.store(), transactions.warnings()),
+        transactions.migrations(),
+        transactions.store().backing());
   }
 
   TableRunner<S, C> runner() {

@@ -5,28 +5,26 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.client.logic.PooledQuery;
+import io.github.multipaxos.client.logic.QueryPool;
 import io.github.multipaxos.client.logic.SystemClock;
+import io.github.multipaxos.client.port.Ports;
+import io.github.multipaxos.client.timing.QueryTimer;
 import io.github.multipaxos.logging.RareWarning;
-import io.github.multipaxos.port.RowSource;
-import io.github.multipaxos.replica.Replica;
-import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.types.Results;
 import io.github.multipaxos.request.Query;
-import io.github.multipaxos.timing.QueryTimer;
-import io.github.multipaxos.wrapper.QueryPool;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the typed queries of a {@link TableMachine}, and the reads of the status port, in a pool.
+ * Runs the typed queries of a {@code TableMachine}, and the reads of the status port, in a pool.
  */
 public final class TableQueries<S> implements PooledQuery.Source {
 
   private final Transactions<S> transactions;
   private final Results results;
   private final TimedRequests timed;
-  private final RareWarning failedQueries = new RareWarning(Replica.class);
+  private final RareWarning failedQueries = new RareWarning(TableQueries.class);
   private volatile boolean isClosed;
   private volatile QueryPool pool = QueryPool.COMMON;
   private volatile ClientClock clock = SystemClock.INSTANCE;
@@ -63,7 +61,7 @@ public final class TableQueries<S> implements PooledQuery.Source {
   public void offerRows(PaxosNode<?, ?> node) {
     RowReads reads = new RowReads(node, this, transactions.store().newCatalog(), timed.times());
     rowReads = reads;
-    RowSource.add(node, reads);
+    Ports.of(node).offer(reads);
   }
 
   @Override

@@ -8,8 +8,8 @@ import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.QueryPool;
 import io.github.multipaxos.client.logic.Trials;
-import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.keys.EarlierKeys;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
@@ -17,6 +17,7 @@ import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrations;
 import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.types.CommandCodec;
+import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplyCodec;
 import io.github.multipaxos.replica.types.Results;
@@ -32,14 +33,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs each call of a {@link TableMachine} as a transaction (rule TB4).
+ * Runs each call of a {@code TableMachine} as a transaction (rule TB4).
  *
  * @param <S> the type of the state
  * @param <C> the command type
  */
 public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trials.Subject<C> {
 
-  private final TableMachine<S, C, ?> machine;
+  private final MachineBase<S, C, ?> machine;
   private final Transactions<S> transactions;
   private final TableQueries<S> queries;
   private final Results results;
@@ -53,7 +54,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   private boolean interruptsRequests = true;
 
   TableRunner(
-      TableMachine<S, C, ?> machine,
+      MachineBase<S, C, ?> machine,
       MachineTypes<S, C, ?> types,
       TableQueries<S> queries,
       TimedRequests timed) {
@@ -111,7 +112,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   public void attach(Calls calls, Capacity capacity) {
     this.capacity = capacity;
     transactions.warnings().useClock(capacity::wallMillis);
-    queries.use(calls.queries());
+    queries.use(QueryPool.of(calls.limits()));
     transactions.calls().attach(calls, interruptsRequests);
     if (machine.service().requests() instanceof CommandCodec typed) {
       typed.attach(calls);
@@ -148,6 +149,12 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
 
   @Override
   public Object run(C command, @Nullable SessionId session, Moment at) {
+    Object reply = replyTo(command, session, at);
+    timed.onCommand(command, reply);
+    return reply;
+  }
+
+  private Object replyTo(C command, @Nullable SessionId session, Moment at) {
     if (command instanceof Removal removal) {
       transactions.remove(removal);
       return removal.lastKey();

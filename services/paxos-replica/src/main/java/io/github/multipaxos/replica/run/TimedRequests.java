@@ -1,18 +1,18 @@
 package io.github.multipaxos.replica.run;
 
-import static io.github.multipaxos.timing.RequestType.NO_CODE;
+import static io.github.multipaxos.client.timing.RequestType.NO_CODE;
 
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.timing.ApplyTimer;
+import io.github.multipaxos.client.timing.QueryTimer;
+import io.github.multipaxos.client.timing.RequestOutcome;
+import io.github.multipaxos.client.timing.RequestTimes;
+import io.github.multipaxos.client.timing.RequestType;
 import io.github.multipaxos.request.Query;
-import io.github.multipaxos.timing.ApplyTimer;
-import io.github.multipaxos.timing.QueryTimer;
-import io.github.multipaxos.timing.RequestOutcome;
-import io.github.multipaxos.timing.RequestTimes;
-import io.github.multipaxos.timing.RequestType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,17 +7,17 @@ import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
-import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.replica.bounds.BoundedCalls;
 import io.github.multipaxos.replica.capacity.TableWarnings;
 import io.github.multipaxos.replica.migration.Migrations;
+import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.EndedSessions;
 import io.github.multipaxos.table.store.EndedSessions.PaxosEnd;
 import io.github.multipaxos.table.store.Store;
@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one {@link TableMachine}, with its events and the handlers of its timers. It makes a
+ * The state of one {@code TableMachine}, with its events and the handlers of its timers. It makes a
  * call take effect on all of them, or on none (rules TB4 and TB7). One thread at a time uses it.
  *
  * @param <S> the type of the state
@@ -72,7 +72,7 @@ public final class Transactions<S> {
   /** How many removals each outbox has had in this process. Read by any thread. */
   final Map<String, Long> removals = new ConcurrentHashMap<>();
 
-  private final TableMachine<S, ?, ?> machine;
+  private final MachineBase<S, ?, ?> machine;
   private final Schema<S> schema;
   private final Store<S> store;
   private final Feed.Driver events;
@@ -99,7 +99,7 @@ public final class Transactions<S> {
    * @param machine the machine itself, and no proxy of it
    * @param given the handlers, to which a constructor that is still running may add
    */
-  public Transactions(TableMachine<S, ?, ?> machine, Schema<S> schema, List<OnDue<S>> given) {
+  public Transactions(MachineBase<S, ?, ?> machine, Schema<S> schema, List<OnDue<S>> given) {
     this.machine = machine;
     this.schema = schema;
     this.store = new Store<>(schema);
@@ -115,7 +115,7 @@ public final class Transactions<S> {
 
   /** The machine may be a proxy, which passes on only the calls of public and protected methods. */
   @SuppressWarnings("unchecked") // a TableMachine cannot override snapshot()
-  public static <S> Transactions<S> of(TableMachine<S, ?, ?> machine) {
+  public static <S> Transactions<S> of(MachineBase<S, ?, ?> machine) {
     return ((Captured<S>) machine.snapshot()).source;
   }
 

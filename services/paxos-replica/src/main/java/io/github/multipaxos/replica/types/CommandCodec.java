@@ -6,9 +6,8 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
+import io.github.multipaxos.codec.cbor.StateExaminer;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.replica.TableMachine;
-import io.github.multipaxos.table.schema.CodecAccess;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.nio.ByteBuffer;
@@ -22,7 +21,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Adds the library's own commands to those of a {@link TableMachine}. They are further variants of
+ * Adds the library's own commands to those of a {@code TableMachine}. They are further variants of
  * its type, so that rule C7 and the tools that read a log need no special case:
  *
  * <pre>
@@ -108,7 +107,7 @@ public final class CommandCodec implements Codec<Object> {
     ByteBuffer out;
     if (command instanceof Keyed keyed) {
       byte[] ordered = own.encode(keyed.command());
-      byte[] inner = isLossless.getAsBoolean() ? ordered : CodecAccess.get().withoutOrder(ordered);
+      byte[] inner = isLossless.getAsBoolean() ? ordered : StateExaminer.withoutOrder(ordered);
       out = begin(ONCE, 3, 3 * keyed.key().length() + inner.length);
       putText(out.put(KEY), keyed.key());
       putNumber(out.put(RETENTION), keyed.retentionMillis());
@@ -186,8 +185,7 @@ public final class CommandCodec implements Codec<Object> {
       in.get(in.position(), logged);
       Object inner = own.decode(in); // It finds damaged bytes first.
       command =
-          new Keyed(
-              key, retentionMillis, inner, Bytes.wrap(CodecAccess.get().withoutOrder(logged)));
+          new Keyed(key, retentionMillis, inner, Bytes.wrap(StateExaminer.withoutOrder(logged)));
     } else {
       return own.decode(bytes); // It names the unknown variant.
     }

@@ -3,15 +3,13 @@ package io.github.multipaxos.replica.types;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.codec.CborCodec;
-import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.codec.StoredName;
+import io.github.multipaxos.codec.cbor.CborState;
+import io.github.multipaxos.codec.cbor.Schema;
+import io.github.multipaxos.codec.cbor.StateExaminer;
 import io.github.multipaxos.failure.UnstorableTypeException;
-import io.github.multipaxos.replica.RecordMachine;
-import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
-import io.github.multipaxos.table.schema.CodecAccess;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.EndedSessions;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
@@ -26,12 +24,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What follows from the type arguments of a {@link RecordMachine}.
+ * What follows from the type arguments of a {@code RecordMachine}.
  *
  * @param state stores, copies and hashes the state
  * @param results encodes and compares results
  * @param service has the codecs
- * @param tables the components of the state of a {@link TableMachine}; null for another machine
+ * @param tables the components of the state of a {@code TableMachine}; null for another machine
  * @param requests the class of the commands and queries
  * @param declaredResults the results of typed requests; null if there are none
  */
@@ -46,14 +44,13 @@ public record MachineTypes<S, C, R>(
   /** So many bytes of events are kept for watches. */
   public static final int FEED_BYTES = 16 << 20;
 
-  public static <S, C, R> MachineTypes<S, C, R> of(RecordMachine<S, C, R> machine) {
+  public static <S, C, R> MachineTypes<S, C, R> of(MachineBase<S, C, R> machine) {
     List<Type> types = argumentsOf(machine.getClass());
-    Converter<?>[] converters =
-        ReplicaAccess.get().convertersOf(machine).toArray(Converter<?>[]::new);
+    Converter<?>[] converters = MachineAccess.of(machine).converters().toArray(Converter<?>[]::new);
     String name = machine.getClass().getName();
-    Class<?> event = ReplicaAccess.get().eventTypeOf(machine);
+    Class<?> event = MachineAccess.of(machine).eventType();
     RequestTypes typed =
-        machine instanceof TableMachine ? new RequestTypes(machine.getClass(), types) : null;
+        MachineAccess.of(machine).hasTables() ? new RequestTypes(machine.getClass(), types) : null;
     boolean takesKeys = typed != null && typed.hasCommand();
     List<Class<?>> hidden = new ArrayList<>(takesKeys ? IdempotencyKeys.TABLES : List.of());
     hidden.add(EndedSessions.TABLES);
@@ -66,15 +63,15 @@ public record MachineTypes<S, C, R>(
             ? tables.type()
             : naming("state", name, () -> CborState.of(types.get(0), converters));
     Codec<C> commands =
-        naming("commands", name, () -> CodecAccess.get().requestsOf(types.get(1), converters));
-    if (typed != null && tables != null && machine instanceof TableMachine<S, C, R> own) {
+        naming("commands", name, () -> StateExaminer.requestsOf(types.get(1), converters));
+    if (typed != null && tables != null) {
       commands =
           CommandCodec.around(
               commands,
               takesKeys,
               typed.queries(),
-              () -> ReplicaAccess.get().outboxNames(own, tables),
-              () -> ReplicaAccess.get().migrationNames(own, tables));
+              () -> MachineAccess.of(machine).outboxNames(tables),
+              () -> MachineAccess.of(machine).migrationNames(tables));
     }
     Results results =
         naming(
@@ -174,7 +171,7 @@ public record MachineTypes<S, C, R>(
 
   /** Returns S, C and R. */
   private static List<Type> argumentsOf(Class<?> machine) {
-    List<Type> types = Generics.argumentsOf(machine, RecordMachine.class);
+    List<Type> types = Generics.argumentsOf(machine, MachineBase.class);
     if (types.stream().anyMatch(Generics::isOpen)) {
       throw new IllegalArgumentException(
           machine.getName()

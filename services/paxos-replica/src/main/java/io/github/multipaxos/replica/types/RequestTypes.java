@@ -1,7 +1,6 @@
 package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import java.lang.reflect.Type;
@@ -11,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The requests of a {@link TableMachine} that have their own handler (rules SV1 and SV4). */
+/** The requests of a {@code TableMachine} that have their own handler (rules SV1 and SV4). */
 final class RequestTypes {
 
   private final Class<?> machine;
@@ -95,7 +94,8 @@ final class RequestTypes {
   /** The subclass that a framework generates overrides every method, and only passes it on. */
   private boolean overridesApply() {
     List<Class<?>> parameters = List.of(Object.class, Moment.class);
-    return Stream.<Class<?>>iterate(machine, it -> it != TableMachine.class, Class::getSuperclass)
+    return Stream.<Class<?>>iterate(
+            machine, it -> !MachineAccess.isOfLibrary(it), Class::getSuperclass)
         .filter(it -> !it.isSynthetic())
         .flatMap(it -> Stream.of(it.getDeclaredMethods()))
         .anyMatch(

@@ -2,8 +2,8 @@ package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
-import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.codec.cbor.CborState;
 import io.github.multipaxos.wrapper.AnswerSchema;
 import java.lang.reflect.Type;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.github.multipaxos.table.store;
 
-import io.github.multipaxos.codec.CborView;
-import io.github.multipaxos.port.RowRequest;
-import io.github.multipaxos.port.RowRequest.Format;
-import io.github.multipaxos.port.RowSource.Page;
+import io.github.multipaxos.client.port.RowRequest;
+import io.github.multipaxos.client.port.RowRequest.Format;
+import io.github.multipaxos.client.port.RowSource.Page;
+import io.github.multipaxos.codec.cbor.CborView;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.table.format.PlainFormat;
 import io.github.multipaxos.table.format.RowFormat;
-import io.github.multipaxos.table.schema.Schema;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

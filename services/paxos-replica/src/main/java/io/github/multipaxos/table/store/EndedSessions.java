@@ -3,9 +3,9 @@ package io.github.multipaxos.table.store;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.codec.StoredName;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.table.Deadlines;
-import io.github.multipaxos.table.schema.Schema;
 
 /**
  * Keeps a hidden timer for each session whose {@code onSessionEnd} has thrown (rule BD6). The

@@ -1,5 +1,6 @@
 package io.github.multipaxos.table.store;
 
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.table.format.IndexRule;
@@ -7,7 +8,6 @@ import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.PlainFormat;
 import io.github.multipaxos.table.format.RowFormat;
-import io.github.multipaxos.table.schema.Schema;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;

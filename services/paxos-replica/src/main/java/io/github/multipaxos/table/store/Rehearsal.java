@@ -1,10 +1,10 @@
 package io.github.multipaxos.table.store;
 
+import io.github.multipaxos.codec.cbor.Schema;
+import io.github.multipaxos.codec.cbor.StateExaminer;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
-import io.github.multipaxos.table.schema.CodecAccess;
-import io.github.multipaxos.table.schema.Schema;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -41,8 +41,7 @@ final class Rehearsal {
       return;
     }
     Schema<Object> schema =
-        CodecAccess.get()
-            .schemaOf(State.class, List.of(MigrationCursors.Tables.class), Rows::empty);
+        StateExaminer.schemaOf(State.class, List.of(MigrationCursors.Tables.class), Rows::empty);
     Store<Object> store = new Store<>(schema);
     State state = (State) store.state();
     Index<Row, LocalDate> days = Index.of("days", LocalDate.class, Row::day);

@@ -1,9 +1,9 @@
 package io.github.multipaxos.table.store;
 
-import io.github.multipaxos.port.RowRequest;
-import io.github.multipaxos.port.RowRequest.Action;
-import io.github.multipaxos.port.RowRequest.Format;
-import io.github.multipaxos.port.RowSource.Page;
+import io.github.multipaxos.client.port.RowRequest;
+import io.github.multipaxos.client.port.RowRequest.Action;
+import io.github.multipaxos.client.port.RowRequest.Format;
+import io.github.multipaxos.client.port.RowSource.Page;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.PlainFormat;

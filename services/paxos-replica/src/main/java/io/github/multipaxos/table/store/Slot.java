@@ -1,10 +1,10 @@
 package io.github.multipaxos.table.store;
 
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.index.Indexed;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.ArrayList;

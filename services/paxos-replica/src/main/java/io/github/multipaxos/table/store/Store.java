@@ -5,16 +5,16 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.StateStatistics.TableSize;
 import io.github.multipaxos.Tokens;
-import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.codec.cbor.CborState;
+import io.github.multipaxos.codec.cbor.Schema;
+import io.github.multipaxos.codec.cbor.StateExaminer;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.index.Index;
-import io.github.multipaxos.table.schema.CodecAccess;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.TableKeys;
@@ -79,7 +79,9 @@ public final class Store<S> {
   private CborState<Object[]> snapshots;
   private volatile Duration lastRestore = Duration.ZERO;
 
-  /** Examines the type of a state whose rows are in the heap; see {@link CodecAccess#schemaOf}. */
+  /**
+   * Examines the type of a state whose rows are in the heap; see {@link StateExaminer#schemaOf}.
+   */
   public static <S> Schema<S> schemaOf(Type type, Converter<?>... converters) {
     return schemaOf(type, List.of(), converters);
   }
@@ -92,7 +94,7 @@ public final class Store<S> {
     Rehearsal.ensure();
     List<Class<?>> all = new ArrayList<>(hidden);
     all.add(MigrationCursors.Tables.class);
-    return CodecAccess.get().schemaOf(type, all, Rows::empty, converters);
+    return StateExaminer.schemaOf(type, all, Rows::empty, converters);
   }
 
   /** Creates an empty state. */

@@ -50,6 +50,13 @@ final class MeteredShop implements Meter {
 
   private long busyNanos;
   private long discardMillis;
+
+  /**
+   * When a call has last seen a backlog of cheap timers, and how many the present call has fired.
+   */
+  private long backlogMillis;
+
+  private int cheapTimers;
   private int touchedRows;
   private long undoBytes;
   private boolean hasExhaustedHeap;
@@ -201,6 +208,8 @@ final class MeteredShop implements Meter {
     }
     if (kind == Timer.JOB) {
       checkHeap();
+    } else if (++cheapTimers >= 100) {
+      backlogMillis = at.timeMillis();
     }
   }
 
@@ -222,6 +231,7 @@ final class MeteredShop implements Meter {
     slot = slotOfRequest;
     callNanos = 0;
     touchedRows = 0;
+    cheapTimers = 0;
   }
 
   private void endCall() {
@@ -286,8 +296,9 @@ final class MeteredShop implements Meter {
       if (callNanos > 0) {
         cluster.rates.onTimers(member, callNanos);
       }
-      // A command can remove the documents that an export was tried on (rule BD12).
-      if (callNanos > LONGEST_NANOS && at.timeMillis() - discardMillis > 2000) {
+      // A command can remove the documents or the timers that a turn was tried on (rule BD12).
+      long changedMillis = Math.max(discardMillis, cheapTimers < 100 ? backlogMillis : 0);
+      if (callNanos > LONGEST_NANOS && at.timeMillis() - changedMillis > 2000) {
         cluster.story.violate(
             "V4", "the timers of one request take " + callNanos / 1_000_000 + " ms");
       }

@@ -5,16 +5,17 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.logic.ClientClock;
+import io.github.multipaxos.client.logic.QueryPool;
 import io.github.multipaxos.client.member.EmbeddedClients;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.simulation.shop.Books;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
-import io.github.multipaxos.wrapper.QueryPool;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +49,9 @@ final class NodeProcess implements ClientClock {
       return;
     }
     shop = new MeteredShop(member, cluster, this);
-    replica = shop.served().start(SessionLimits.defaults(), it -> place(it, member, cluster));
+    replica =
+        ReplicaHandle.startServing(
+            shop.served(), SessionLimits.defaults(), it -> place(it, member, cluster));
     node = replica.node();
     shop.served()
         .tables()

@@ -2,7 +2,7 @@ package io.github.multipaxos.replica.simulation;
 
 import io.github.multipaxos.testkit.simulation.Report;
 import io.github.multipaxos.testkit.simulation.suite.Simulate;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
-import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.cbor.CborState;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.util.List;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.index.Indexed;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.tree.Tree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.codec.Converter;
-import io.github.multipaxos.table.schema.Schema;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.table.store.KeyRows.Use;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.table.store;
 
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.files.FileTrees;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.tree.TreeStore;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Timers;
-import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.cbor.CborState;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;

@@ -1,14 +1,14 @@
 package io.github.multipaxos.table.rocksdb;
 
 import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.node.base.TableLimits;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.table.store.Stores;
+import io.github.multipaxos.wrapper.TableLimits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

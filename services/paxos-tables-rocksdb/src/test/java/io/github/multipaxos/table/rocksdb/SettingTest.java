@@ -51,9 +51,9 @@ class SettingTest {
     Settings settings =
         Settings.of(
             Map.of("tables.store", store, "segment-bytes", "1MiB", "data", data.toString()));
-    return Replica.start(
-        new Texts(),
-        node -> ClusterFixture.alone(node).settings(settings).log(FileLog.from(settings)));
+    return Replica.builder(new Texts())
+        .node(node -> ClusterFixture.alone(node).settings(settings).log(FileLog.from(settings)))
+        .start();
   }
 
   /** The directory of the tables may be a mount point, whose mode stays. */

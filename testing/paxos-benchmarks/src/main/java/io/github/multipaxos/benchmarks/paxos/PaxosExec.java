@@ -23,7 +23,7 @@ public final class PaxosExec extends PaxosPath {
   @Override
   public ReplicaAdapter start(ReplicaPlacement placement) throws IOException {
     PaxosHost host = startHost(placement);
-    var replica = Replica.start(new TableBank(), host.main());
+    var replica = Replica.builder(new TableBank()).node(host.main()).start();
     return adapter(replica.node(), new OrderClient(replica::client)::driver, host::close);
   }
 }

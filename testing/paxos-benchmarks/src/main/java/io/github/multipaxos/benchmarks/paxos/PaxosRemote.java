@@ -52,7 +52,7 @@ public final class PaxosRemote extends PaxosPath {
       addresses.add(id + "=" + address(placement, id));
     }
     PaxosHost host = startHost(placement);
-    var replica = Replica.start(new TableBank(), host.main());
+    var replica = Replica.builder(new TableBank()).node(host.main()).start();
     var server =
         ClientServer.builder(replica.endpoint())
             .bind(ReplicaPlacement.HOST)

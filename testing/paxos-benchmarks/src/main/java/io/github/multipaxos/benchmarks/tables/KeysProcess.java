@@ -2,7 +2,6 @@ package io.github.multipaxos.benchmarks.tables;
 
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.codec.Converter;
-import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.table.store.KeyRows;
 import io.github.multipaxos.table.store.Store;
@@ -10,6 +9,7 @@ import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
 import io.github.multipaxos.testkit.process.ReplicaProcess;
 import io.github.multipaxos.testkit.process.Site;
+import io.github.multipaxos.wrapper.TableLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,8 +10,8 @@ import io.github.multipaxos.benchmarks.child.ResourceUsage;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
 import io.github.multipaxos.text.Settings;
@@ -170,7 +170,7 @@ final class MemberProcess implements Answers {
     }
     PaxosHost host =
         (id > 3 ? builder.joinsAs(id, request.text("address")) : builder.self(id)).start();
-    RecordMachine<?, Machines.Add, Long> machine =
+    ReplicaMachine<?, Machines.Add, Long> machine =
         switch (cluster) {
           case "map" -> new Machines.InMap();
           case "disk" -> new Machines.Blobs(gaps::onApply);
@@ -178,7 +178,10 @@ final class MemberProcess implements Answers {
           default -> new Machines.InTable();
         };
     return new Member(
-        host, Replica.start(machine, host.main().andThen(node -> node.listener(elections))));
+        host,
+        Replica.builder(machine)
+            .node(host.main().andThen(node -> node.listener(elections)))
+            .start());
   }
 
   private static void fill(Replica<?, Machines.Add, Long> replica, int from, int to) {

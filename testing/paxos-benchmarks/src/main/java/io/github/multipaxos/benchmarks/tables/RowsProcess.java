@@ -1,10 +1,10 @@
 package io.github.multipaxos.benchmarks.tables;
 
 import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
-import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;

@@ -43,7 +43,7 @@ final class ServiceProcess implements Answers {
   private ServiceProcess(Path directory, int id, String members) throws IOException {
     this.id = id;
     typed = Replica.start(new Services.Typed(), id, members, directory.resolve("member-" + id));
-    untyped = Replica.start(new Services.Untyped(), typed.host().group("untyped"));
+    untyped = Replica.builder(new Services.Untyped()).node(typed.host().group("untyped")).start();
     var unused =
         typed.deliver(Services.State::outbox, (batch, grant) -> delivered.addAndGet(batch.size()));
   }
@@ -62,7 +62,9 @@ final class ServiceProcess implements Answers {
         migrating.close();
       }
       migrating =
-          Replica.start(new Services.Migrating(), typed.host().group(request.text("group")));
+          Replica.builder(new Services.Migrating())
+              .node(typed.host().group(request.text("group")))
+              .start();
       return Line.of("figures");
     }
     for (Replica<?, ?, ?> replica :

@@ -2,12 +2,12 @@ package io.github.multipaxos.benchmarks.tables;
 
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.codec.Converter;
-import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.wrapper.TableLimits;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.github.multipaxos.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.codec.CborView;
+import io.github.multipaxos.codec.cbor.CborView;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;

@@ -102,10 +102,14 @@ class CallAccessTest {
     PaxosHost.Starter<Replica<?, ?, ?>> starter =
         (name, group) -> {
           early.set(topUp("/groups/eu"));
-          return Replica.start(new Credits(), group);
+          return Replica.builder(new Credits()).node(group).start();
         };
     var further = FurtherGroup.of("eu", starter);
-    try (var main = Replica.start(new Credits(), settings(Map.of("status.calls", true)), further)) {
+    try (var main =
+        Replica.builder(new Credits())
+            .settings(settings(Map.of("status.calls", true)))
+            .group(further)
+            .start()) {
       main.whenReady().join();
       further.get().whenReady().join();
 

@@ -152,7 +152,7 @@ class SeeTheDataTest {
 
   private Path bankWithBackup() throws IOException {
     Path backup = directory.resolve("bank.backup");
-    try (var bank = Replica.start(new Bank(), this::alone)) {
+    try (var bank = Replica.builder(new Bank()).node(this::alone).start()) {
       bank.propose(new Deposit("ann", 50), MINUTE).join();
       bank.client().exec(new Transfer("ann", "bob", 50)).join();
       bank.node().backup(backup).join();
@@ -163,7 +163,7 @@ class SeeTheDataTest {
 
   @Test
   void theDumpFindsTheCommandThatEmptiedAnAccountOnARunningMember() throws IOException {
-    try (var bank = Replica.start(new Bank(), this::alone)) {
+    try (var bank = Replica.builder(new Bank()).node(this::alone).start()) {
       bank.propose(new Deposit("ann", 50), MINUTE).join();
       long time = bank.client().exec(new Transfer("ann", "bob", 50)).join();
       bank.propose(new Deposit("joanna", 1), MINUTE).join();
@@ -205,11 +205,11 @@ class SeeTheDataTest {
 
   @Test
   void theExportPassesOverTheLibrarysOwnSlots() throws IOException {
-    try (var bank = Replica.start(new Bank(), this::alone)) {
+    try (var bank = Replica.builder(new Bank()).node(this::alone).start()) {
       bank.propose(new Deposit("ann", 50), MINUTE).join();
       bank.node().snapshot().join();
     }
-    try (var bank = Replica.start(new Bank(), this::alone)) {
+    try (var bank = Replica.builder(new Bank()).node(this::alone).start()) {
       bank.whenReady().join();
     }
 
@@ -224,7 +224,7 @@ class SeeTheDataTest {
   void theExportRefusesAnOpenVoteAlsoBeyondAGap(int distance) throws IOException {
     Identity self;
     long last;
-    try (var bank = Replica.start(new Bank(), this::alone)) {
+    try (var bank = Replica.builder(new Bank()).node(this::alone).start()) {
       bank.propose(new Deposit("ann", 50), MINUTE).join();
       last = bank.node().snapshot().join();
       self = bank.node().status().identity();
@@ -244,7 +244,7 @@ class SeeTheDataTest {
   @Test
   void nothingIsRoundedOrAmbiguousOrControlsTheTerminal() throws IOException {
     long token;
-    try (var keeper = Replica.start(new Keeper(), this::alone)) {
+    try (var keeper = Replica.builder(new Keeper()).node(this::alone).start()) {
       Odd odd =
           new Odd(
               Long.MIN_VALUE,
@@ -347,7 +347,7 @@ class SeeTheDataTest {
 
   @Test
   void aDirectoryWithoutASnapshotGetsTheNextStep() throws IOException {
-    try (var bank = Replica.start(new Bank(), this::alone)) {
+    try (var bank = Replica.builder(new Bank()).node(this::alone).start()) {
       bank.propose(new Deposit("ann", 50), MINUTE).join();
     }
 
@@ -402,7 +402,7 @@ class SeeTheDataTest {
   @Tag("full")
   void theDumpShowsIdempotencyKeysAndRemovalsAndTheExportNoStoredResult() throws IOException {
     Path backup = directory.resolve("post.backup");
-    try (var post = Replica.start(new Post(), this::alone)) {
+    try (var post = Replica.builder(new Post()).node(this::alone).start()) {
       post.client().call("key-1", MINUTE, new Write("ann", Instant.EPOCH)).join();
       post.client().call("key-1", MINUTE, new Write("ann", Instant.EPOCH)).join();
       assertThat(post.client().call("key-2", MINUTE, new Write("", Instant.EPOCH)))
@@ -462,7 +462,8 @@ class SeeTheDataTest {
   void theDumpShowsTheStepsOfAMigrationAndTheExportSaysThatItIsUnfinished() throws IOException {
     Path backup = directory.resolve("middle.backup");
     Settings byHand = Settings.of(Map.of("upgrade-delay", "0s"));
-    try (var stock = Replica.start(new Doubler(), node -> alone(node.settings(byHand)))) {
+    try (var stock =
+        Replica.builder(new Doubler()).node(node -> alone(node.settings(byHand))).start()) {
       Supplier<MigrationProgress> progress =
           () -> stock.node().details().statistics().migrations().get(0);
       stock.propose("fill", MINUTE).join();

@@ -3,9 +3,9 @@ package io.github.multipaxos.system.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replay;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
@@ -98,8 +98,8 @@ class StoredFleetTest {
   @Tag("full")
   void replaysInATestCluster(int ordinal) throws Exception {
     Class<?> lending = loader.loadClass("Lending");
-    Supplier<RecordMachine<Object, Object, Object>> machines =
-        () -> (RecordMachine<Object, Object, Object>) ReflectionSupport.newInstance(lending);
+    Supplier<ReplicaMachine<Object, Object, Object>> machines =
+        () -> (ReplicaMachine<Object, Object, Object>) ReflectionSupport.newInstance(lending);
 
     try (var cluster = TestCluster.from(directory.resolve("host-" + ordinal), machines)) {
       assertThat(cluster.replay().hash()).as("%s", cluster.replay()).isSameAs(Replay.Hash.MATCHES);
@@ -184,7 +184,7 @@ class StoredFleetTest {
               "max-reconnect",
               "50ms");
       replicas.add(
-          Replica.start((RecordMachine<Object, Object, Object>) machine, Settings.of(settings)));
+          Replica.start((ReplicaMachine<Object, Object, Object>) machine, Settings.of(settings)));
     }
     for (var replica : replicas) {
       replica.whenReady().get(); // Unlike join, this ends when the test's time is up.

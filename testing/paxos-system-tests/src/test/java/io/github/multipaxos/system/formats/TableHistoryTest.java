@@ -8,10 +8,10 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.replica.run.SimulatedTables;
 import io.github.multipaxos.system.compatibility.FrozenPrograms;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.table.store.Store;
-import io.github.multipaxos.wrapper.Adapters;
 import io.github.multipaxos.wrapper.LossyCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -67,7 +67,7 @@ class TableHistoryTest {
             .asSubclass(StateMachine.class)
             .getConstructor()
             .newInstance();
-    served = Adapters.around(history);
+    served = new SimulatedTables().around(history);
   }
 
   @Test

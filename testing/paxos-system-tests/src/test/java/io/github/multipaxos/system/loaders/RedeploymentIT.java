@@ -6,9 +6,9 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.remote.RemoteClient;
-import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.cbor.CborState;
 import io.github.multipaxos.coordination.Coordination;
-import io.github.multipaxos.node.base.TimerPolls;
+import io.github.multipaxos.failure.TimerPolls;
 import io.github.multipaxos.node.state.hash.ResultHash;
 import io.github.multipaxos.replica.FurtherGroup;
 import io.github.multipaxos.replica.Replica;
@@ -115,7 +115,7 @@ class RedeploymentIT {
                   true));
       var patient = ClientOptions.defaults().withTimeout(LONG).withTtl(LONG);
       var group = FurtherGroup.of("coordination", (name, own) -> Coordination.start(own));
-      try (var member = Replica.start(new Names(), settings, group);
+      try (var member = Replica.builder(new Names()).settings(settings).group(group).start();
           var locks = group.get();
           var remote =
               RemoteClient.builder(new Names().service()).seeds(clients).options(patient).start()) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
-import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.system.quickstart.QuickStart.Program;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.netty.channel.epoll.Epoll;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FrameworkIT {
 
   private static final String LOG_SOCKETS =
-      "-Dorg.slf4j.simpleLogger.log.io.github.multipaxos.transport.netty.EventLoops=debug";
+      "-Dorg.slf4j.simpleLogger.log.io.github.multipaxos.transport.netty.mesh.EventLoops=debug";
 
   @TempDir private Path directory;
 
@@ -91,7 +91,7 @@ class FrameworkIT {
       bank.setAccessible(true);
       try (Replica<?, ?, ?> replica =
               Replica.start(
-                  (RecordMachine<?, ?, ?>) bank.newInstance(),
+                  (ReplicaMachine<?, ?, ?>) bank.newInstance(),
                   1,
                   Loopback.members(1).toString(),
                   directory.resolve("data"));

@@ -138,8 +138,9 @@ class StoredGroupsTest {
     PaxosHost host = startHost(sample, id, place);
     ledgers.add(startLedger(sample, host));
     var replica =
-        Replica.start(
-            new Reminders(), host.group("reminders").andThen(it -> it.wallClock(sample.clock())));
+        Replica.builder(new Reminders())
+            .node(host.group("reminders").andThen(it -> it.wallClock(sample.clock())))
+            .start();
     sample.closeLater(replica::close);
     reminders.add(replica);
   }
@@ -147,7 +148,9 @@ class StoredGroupsTest {
   private static Replica<Ledger.State, Ledger.Request, Object> startLedger(
       Reopened sample, PaxosHost host) throws IOException {
     var ledger =
-        Replica.start(new Ledger(), host.main().andThen(it -> it.wallClock(sample.clock())));
+        Replica.builder(new Ledger())
+            .node(host.main().andThen(it -> it.wallClock(sample.clock())))
+            .start();
     sample.closeLater(ledger::close);
     return ledger;
   }

@@ -238,7 +238,9 @@ class StoredLevelsTest {
     String store = Files.exists(sample.path(cluster + "-" + id + "/tables")) ? "disk" : "heap";
     Settings tables = Settings.of(Map.of("tables.store", store, "tables.memory", "16MiB"));
     Replica<S, C, R> replica =
-        Replica.start(machine, node -> sample.place(node, cluster, id, members).settings(tables));
+        Replica.builder(machine)
+            .node(node -> sample.place(node, cluster, id, members).settings(tables))
+            .start();
     sample.closeLater(replica::close);
     return replica;
   }

@@ -32,7 +32,10 @@ class KotlinMachineTest {
   @SuppressWarnings("unchecked") // the types of the class are unknown to the compiler
   void start() throws Exception {
     Object machine = loader.loadClass("shelves.Shelves").getConstructor().newInstance();
-    replica = Replica.start((TableMachine<Object, String, Integer>) machine, ClusterFixture::alone);
+    replica =
+        Replica.builder((TableMachine<Object, String, Integer>) machine)
+            .node(ClusterFixture::alone)
+            .start();
     replica.whenReady().get();
   }
 

@@ -74,8 +74,8 @@ class PlacesTest {
   void aFurtherGroupHasTablesOfItsOwn() throws Exception {
     String members = Loopback.members(1).toString();
     try (PaxosHost host = startHost(members);
-        var main = Replica.start(new Sums(), host.main());
-        var other = Replica.start(new Sums(), host.group("other"))) {
+        var main = Replica.builder(new Sums()).node(host.main()).start();
+        var other = Replica.builder(new Sums()).node(host.group("other")).start()) {
       host.whenReady().get();
       main.propose(10L).join();
       other.propose(1L).join();
@@ -85,8 +85,8 @@ class PlacesTest {
     }
 
     try (PaxosHost host = startHost(members);
-        var main = Replica.start(new Sums(), host.main());
-        var other = Replica.start(new Sums(), host.group("other"))) {
+        var main = Replica.builder(new Sums()).node(host.main()).start();
+        var other = Replica.builder(new Sums()).node(host.group("other")).start()) {
       host.whenReady().get();
       assertThat(numbersOf(main)).containsExactly(10L);
       assertThat(numbersOf(other)).containsExactly(1L, 2L);

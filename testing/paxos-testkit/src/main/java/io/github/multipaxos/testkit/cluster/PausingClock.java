@@ -2,7 +2,7 @@ package io.github.multipaxos.testkit.cluster;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.node.base.TimeSource;
-import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +27,7 @@ public final class PausingClock implements TimeSource {
 
   /** Makes a builder start its node on this clock. A wall clock that the builder has stays. */
   public void attach(PaxosNode.Builder<?, ?> builder) {
-    BuilderAccess.setTime(builder, this);
+    NodeBuilder.of(builder).runOn(this);
   }
 
   /** Makes a call during which no time passes. */

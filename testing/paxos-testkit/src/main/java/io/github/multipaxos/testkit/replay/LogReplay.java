@@ -14,7 +14,7 @@ import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
-import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.node.host.RunningNode;
 import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.node.state.DeletedCode;
@@ -83,7 +83,7 @@ public final class LogReplay<C, R> {
     try {
       starter.start(
           node -> {
-            BuilderAccess.setLauncher(node, launcher);
+            NodeBuilder.of(node).launchWith(launcher);
             node.self(data.node().value())
                 .members(data.node().value() + "=memory:1")
                 .log(MemoryLog.stepped(new MemoryDisk()))

@@ -1,6 +1,6 @@
 package io.github.multipaxos.testkit.scenario;
 
-import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.parse.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,12 +9,17 @@ import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
-import io.github.multipaxos.wrapper.Adapters;
+import io.github.multipaxos.wrapper.MachineAdapter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
+import java.util.ServiceLoader;
 
 /** The application's state machine within the sessions that an endpoint puts around it. */
 final class ServedMachine<C, R> implements StateMachine<SessionRequest<C>, SessionResponse<R>> {
+
+  private static final Optional<MachineAdapter> ADAPTER =
+      ServiceLoader.load(MachineAdapter.class, MachineAdapter.class.getClassLoader()).findFirst();
 
   private final OwningStateMachine<C, R> own;
   private final OwningSessions<C, R> sessions;
@@ -30,7 +35,7 @@ final class ServedMachine<C, R> implements StateMachine<SessionRequest<C>, Sessi
             });
     this.sessions =
         new OwningSessions<>(
-            (OwningStateMachine<C, R>) Adapters.around(own), results, SessionLimits.defaults());
+            (OwningStateMachine<C, R>) adapted(own), results, SessionLimits.defaults());
   }
 
   OwningStateMachine<C, R> own() {
@@ -64,5 +69,9 @@ final class ServedMachine<C, R> implements StateMachine<SessionRequest<C>, Sessi
   @Override
   public StateMachine<?, ?> innermost() {
     return own.innermost();
+  }
+
+  private static <C, R> StateMachine<C, R> adapted(StateMachine<C, R> machine) {
+    return ADAPTER.map(it -> it.around(machine)).orElse(machine);
   }
 }

@@ -6,15 +6,13 @@ import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.Publishing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Turns the plan of an {@link OwningStateMachine} into one that runs it as an endpoint does. */
 final class ServicePlan {
-
-  /** Named, because the tests of the client's module depend on this one. */
-  private static final String SERVICE_MACHINE = "io.github.multipaxos.client.member.ServiceMachine";
 
   /** The deadline is compared too, since timers are easily left out of a snapshot. */
   private record State(Object digest, long nextDeadlineMillis) {}
@@ -101,15 +99,6 @@ final class ServicePlan {
 
   /** Returns the feed of a {@code ServiceMachine}; empty for another state machine. */
   private static Optional<Feed<?>> feedOf(Object machine) {
-    try {
-      Class<?> service = Class.forName(SERVICE_MACHINE, false, machine.getClass().getClassLoader());
-      return service.isInstance(machine)
-          ? Optional.ofNullable((Feed<?>) service.getMethod("feed").invoke(machine))
-          : Optional.empty();
-    } catch (ClassNotFoundException e) {
-      return Optional.empty();
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("feed() of the state machine fails", e);
-    }
+    return machine instanceof Publishing<?> it ? Optional.ofNullable(it.feed()) : Optional.empty();
   }
 }

@@ -8,7 +8,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.node.base.TimeSource;
-import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.task.Wakeups;
 import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
@@ -82,7 +82,7 @@ class InlineApplyNodeTest {
             .log(MemoryLog.threaded(new MemoryDisk()))
             .transport(MemoryNetwork.threaded().newTransport())
             .config(PaxosConfig.builder().applyApart(isApart).build());
-    BuilderAccess.setTime(builder, machine);
+    NodeBuilder.of(builder).runOn(machine);
     PaxosNode<String, String> node = builder.start();
     machine.nanos.addAndGet(PaxosConfig.defaults().tick().toNanos()); // it campaigns at a tick
     return node;

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.node;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.SharedThreads;
 import io.github.multipaxos.spi.DurableLog;
@@ -122,7 +123,10 @@ interface Runner extends Waiter, AutoCloseable {
     @Override
     public Optional<DrivenNode> place(PaxosNode.Builder<?, ?> builder, NodeId id) {
       clock.attach(builder);
-      host.ifPresent(it -> it.tenancy("n" + id, new Guest<PaxosNode<?, ?>>() {}).assignTo(builder));
+      host.ifPresent(
+          it ->
+              NodeBuilder.of(builder)
+                  .placeIn(it.tenancy("n" + id, new Guest<PaxosNode<?, ?>>() {})));
       return Optional.empty();
     }
 

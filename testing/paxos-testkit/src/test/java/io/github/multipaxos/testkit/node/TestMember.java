@@ -11,6 +11,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
@@ -111,7 +112,7 @@ final class TestMember<M extends StateMachine<String, String>> {
               .listener(this::happened);
       process = cluster.runner().place(builder, id);
       if (tenancy != null) {
-        tenancy.assignTo(builder);
+        NodeBuilder.of(builder).placeIn(tenancy);
       }
       node = builder.start();
       machine = fresh;

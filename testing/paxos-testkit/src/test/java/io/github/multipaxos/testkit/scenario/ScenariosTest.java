@@ -2,7 +2,7 @@ package io.github.multipaxos.testkit.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.parse.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

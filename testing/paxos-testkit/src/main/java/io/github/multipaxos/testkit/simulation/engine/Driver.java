@@ -5,7 +5,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.TimeSource;
-import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.spi.Transport;
@@ -113,7 +113,7 @@ public final class Driver implements Executor, TimeSource {
     owner = Thread.currentThread();
     DrivenNode process = new DrivenNode(this);
     process.serveAt(levels);
-    BuilderAccess.setLauncher(builder, process::launch);
+    NodeBuilder.of(builder).launchWith(process::launch);
     return process;
   }
 
@@ -132,7 +132,7 @@ public final class Driver implements Executor, TimeSource {
       String group,
       Guest<PaxosNode<?, ?>> guest,
       Consumer<Stop> stopHost) {
-    Tenancy.simulated(group, guest, stopHost).assignTo(builder);
+    NodeBuilder.of(builder).placeIn(Tenancy.simulated(group, guest, stopHost));
     return place(builder);
   }
 

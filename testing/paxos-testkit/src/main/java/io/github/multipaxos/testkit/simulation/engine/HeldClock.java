@@ -4,7 +4,7 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
-import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.node.host.ThreadedNode;
 import io.github.multipaxos.spi.DurableLog;
@@ -58,7 +58,7 @@ public final class HeldClock implements TimeSource, AutoCloseable {
 
   /** Makes a builder start its node on this clock. A wall clock that the builder has stays. */
   public void attach(PaxosNode.Builder<?, ?> builder) {
-    BuilderAccess.setLauncher(builder, this::launch);
+    NodeBuilder.of(builder).launchWith(this::launch);
   }
 
   private <C, R> ThreadedNode<C, R> launch(

@@ -6,7 +6,7 @@ import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
 import io.github.multipaxos.testkit.simulation.minority.MinoritySearch;
-import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.parse.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,0 @@
-/**
- * Measures the requests of a replica by their types. Internal: no exported signature mentions these
- * types, and nothing that they measure reaches the replicated state.
- */
-@NullMarked
-package io.github.multipaxos.timing;
-
-import org.jspecify.annotations.NullMarked;

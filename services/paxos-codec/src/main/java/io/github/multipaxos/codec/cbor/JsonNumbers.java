@@ -1,0 +1,138 @@
+package io.github.multipaxos.codec.cbor;
+
+import io.github.multipaxos.codec.cbor.JsonShape.AsName;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Year;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The scalar types that are numbers in plain JSON. */
+final class JsonNumbers {
+
+  /** Beyond the limits of the parser. Calculating with a far larger scale would take minutes. */
+  private static final int MAX_SCALE = 2000;
+
+  private static final List<String> NOT_FINITE = List.of("NaN", "Infinity", "-Infinity");
+
+  private static final Map<Class<?>, JsonShape> ALL = new HashMap<>();
+
+  static {
+    addInteger(Byte.class, Byte.MIN_VALUE, Byte.MAX_VALUE, it -> (byte) it, it -> it, 1);
+    addInteger(Short.class, Short.MIN_VALUE, Short.MAX_VALUE, it -> (short) it, it -> it, 1);
+    addInteger(Integer.class, Integer.MIN_VALUE, Integer.MAX_VALUE, it -> (int) it, it -> it, 1);
+    addInteger(Long.class, Long.MIN_VALUE, Long.MAX_VALUE, it -> it, it -> it, 1);
+    addInteger(
+        Year.class, Year.MIN_VALUE, Year.MAX_VALUE, it -> Year.of((int) it), Year::getValue, 2030);
+    ALL.put(
+        BigInteger.class,
+        new JsonScalar(
+            value -> value, JsonNumbers::integer, Map.of("type", "integer"), 1L, AsName.DIGITS));
+    ALL.put(
+        BigDecimal.class,
+        new JsonScalar(
+            value -> value,
+            (tree, path) -> exact(tree, "a number", path),
+            Map.of("type", "number"),
+            new BigDecimal("2.50"),
+            AsName.NEVER));
+    addBinary(Double.class, "double", Double::valueOf);
+    addBinary(Float.class, "float", Float::valueOf);
+  }
+
+  private JsonNumbers() {}
+
+  /** Returns the shape of a class, or null if its values are no numbers. */
+  static @Nullable JsonShape of(Class<?> type) {
+    return ALL.get(type);
+  }
+
+  private static <T> void addInteger(
+      Class<T> type, long min, long max, LongFunction<T> from, ToLongFunction<T> to, long sample) {
+    Map<String, Object> schema =
+        JsonShape.object("type", "integer", "format", type == Long.class ? "int64" : "int32");
+    if (max < Integer.MAX_VALUE) {
+      schema.putAll(JsonShape.object("minimum", min, "maximum", max));
+    }
+    ALL.put(
+        type,
+        new JsonScalar(
+            value -> to.applyAsLong(type.cast(value)),
+            (tree, path) -> from.apply(within(tree, min, max, path)),
+            schema,
+            sample,
+            AsName.DIGITS));
+  }
+
+  private static long within(Object tree, long min, long max, JsonPath path) {
+    BigInteger number = tree instanceof Long it ? BigInteger.valueOf(it) : integer(tree, path);
+    if (number.bitLength() >= Long.SIZE || number.longValue() < min || number.longValue() > max) {
+      throw path.refusal("the number does not fit; send an integer from " + min + " to " + max);
+    }
+    return number.longValue();
+  }
+
+  private static BigInteger integer(Object tree, JsonPath path) {
+    try {
+      return exact(tree, "an integer", path).toBigIntegerExact();
+    } catch (ArithmeticException e) {
+      throw path.refusal("the number has a fraction; send an integer");
+    }
+  }
+
+  private static BigDecimal exact(Object tree, String wanted, JsonPath path) {
+    if (!(tree instanceof Number)) {
+      throw path.expected(tree instanceof String ? wanted + ", without quotes" : wanted, tree);
+    }
+    BigDecimal number = tree instanceof BigDecimal it ? it : new BigDecimal(tree.toString());
+    if (number.scale() > MAX_SCALE || number.scale() < -MAX_SCALE) {
+      throw path.refusal("the exponent is too large; send a number of ordinary size");
+    }
+    return number;
+  }
+
+  private static void addBinary(Class<?> type, String name, Function<String, Number> parser) {
+    ALL.put(
+        type,
+        new JsonScalar(
+            value -> Double.isFinite(((Number) value).doubleValue()) ? value : value.toString(),
+            (tree, path) -> binary(tree, name, parser, path),
+            // A choice of number and string would give each generated client a class for it.
+            JsonShape.object(
+                "type",
+                "number",
+                "format",
+                name,
+                "description",
+                "If it is not finite, it is the string NaN, Infinity or -Infinity."),
+            1.5,
+            AsName.NEVER));
+  }
+
+  /**
+   * Returns the nearest double or float, if it agrees with every digit that was sent. So 0.1 is a
+   * double, whereas 9007199254740993 and 1e-400 are none.
+   */
+  private static Number binary(
+      Object tree, String name, Function<String, Number> parser, JsonPath path) {
+    if (tree instanceof String text && NOT_FINITE.contains(text)) {
+      return parser.apply(text);
+    }
+    BigDecimal sent = exact(tree, "a number", path).stripTrailingZeros();
+    Number nearest = parser.apply(tree.toString()); // the text also has the sign of a zero
+    if (!Double.isFinite(nearest.doubleValue())) {
+      throw path.refusal("the number is too large for a " + name + "; send a smaller one");
+    }
+    BigDecimal error = new BigDecimal(nearest.doubleValue()).subtract(sent).abs();
+    if (error.compareTo(sent.ulp()) >= 0
+        && new BigDecimal(nearest.toString()).compareTo(sent) != 0) {
+      throw path.refusal("a " + name + " would round the number; send fewer digits");
+    }
+    return nearest;
+  }
+}
