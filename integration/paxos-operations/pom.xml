@@ -42,7 +42,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
-    <!-- Only for HostOperations, HostMetrics and HostHealth. -->
+    <!-- Only for HostOperations and HostMetrics. -->
     <dependency>
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-host</artifactId>

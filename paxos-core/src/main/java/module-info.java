@@ -43,11 +43,16 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.node.apply to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.base to
+      io.github.multipaxos.client,
       io.github.multipaxos.host,
       io.github.multipaxos.log,
       io.github.multipaxos.operations,
       io.github.multipaxos.replica,
       io.github.multipaxos.spring,
+      io.github.multipaxos.testkit;
+  exports io.github.multipaxos.node.guard to
+      io.github.multipaxos.cli,
+      io.github.multipaxos.log,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.handle to
       io.github.multipaxos.client,
@@ -62,12 +67,19 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.identity to
       io.github.multipaxos.host,
+      io.github.multipaxos.log,
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
+  exports io.github.multipaxos.node.observe to
+      io.github.multipaxos.host,
+      io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.peers to
       io.github.multipaxos.host,
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
+  exports io.github.multipaxos.node.replicated to
+      io.github.multipaxos.cli,
+      io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.state to
       io.github.multipaxos.cli,
       io.github.multipaxos.codec,

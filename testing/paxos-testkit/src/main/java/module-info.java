@@ -15,8 +15,6 @@ module io.github.multipaxos.testkit {
   requires static org.jspecify;
   requires static transitive org.junit.jupiter.api;
 
-  exports io.github.multipaxos.testkit.check;
-  exports io.github.multipaxos.testkit.check.history;
   exports io.github.multipaxos.testkit.cluster to
       io.github.multipaxos.replica;
   exports io.github.multipaxos.testkit.conformance;

@@ -34,8 +34,8 @@ public class WriteHosts {
       PaxosHost host = start(id, isFleet
           ? Map.of("fleet.address", "127.0.0.1:710{}", "fleet.self", id - 1, "fleet.size", 3)
           : Map.of("id", id, "members", members(7100, 3).toString()), id == 2 && level > 1 ? "disk" : "heap", level);
-      LEDGERS.add(Replica.start(new Ledger(), host.main().andThen(it -> it.wallClock(CLOCK))));
-      REMINDERS.add(Replica.start(new Reminders(), host.group("reminders").andThen(it -> it.wallClock(CLOCK))));
+      LEDGERS.add(Replica.builder(new Ledger()).node(host.main().andThen(it -> it.wallClock(CLOCK))).start());
+      REMINDERS.add(Replica.builder(new Reminders()).node(host.group("reminders").andThen(it -> it.wallClock(CLOCK))).start());
     }
     for (var it : HOSTS) it.whenReady().get();
     var ledger = LEDGERS.get(0);

@@ -25,7 +25,7 @@ public class WriteShelves extends TableMachine<WriteShelves.State, WriteShelves.
       for (int level : List.of(11, 12)) {
         List<Replica<State, Put, Integer>> all = new ArrayList<>();
         for (int id : List.of(1, 2, 3)) {
-          all.add(Replica.start(new WriteShelves(), node -> place(node.transport(new Network()), "shelf" + level, id, 7100)));
+          all.add(Replica.builder(new WriteShelves()).node(node -> place(node.transport(new Network()), "shelf" + level, id, 7100)).start());
         }
         for (var it : all) it.whenReady().get();
         Network.raise(all.stream().map(Replica::node).toList(), level);

@@ -38,24 +38,24 @@ public class WriteTables {
     }
     round("b", true);
     settle();
-    require(ALL.get(2).node().status().snapshotSlot() == 0, "no snapshot of member 3");
+    require(ALL.get(2).node().details().snapshotSlot() == 0, "no snapshot of member 3");
     ALL.remove(2).close();
     round("c", true);
     for (var it : ALL) it.client().call(new Draw()).get(); // The leader needs a session.
     settle();
 
     Network.losesVotes = true;
-    var leader = ALL.stream().filter(it -> it.node().status().leader().orElseThrow().value() == ALL.indexOf(it) + 1).findAny().orElseThrow();
-    long chosen = leader.node().status().chosenSlot();
+    var leader = ALL.stream().filter(it -> it.node().details().leader().orElseThrow().value() == ALL.indexOf(it) + 1).findAny().orElseThrow();
+    long chosen = leader.node().details().chosenSlot();
     List<CompletableFuture<?>> open = new ArrayList<>();
     for (Request it : List.of(new Pile(2500), job(), new Look("open vote"))) {
       open.add(leader.propose(it));
       Thread.sleep(100);
     }
-    open.add(leader.client().call("look open key", MONTH, new Look("open key")));
+    open.add(leader.client().call(new Look("open key"), CallOptions.defaults().withKey("look open key", MONTH)));
     Thread.sleep(400);
     keepFiles();
-    for (var it : ALL) require(it.node().status().chosenSlot() == chosen, "open votes");
+    for (var it : ALL) require(it.node().details().chosenSlot() == chosen, "open votes");
     for (String member : List.of("ledger-1/segment", "ledger-2/segment")) {
       require(SAMPLE.entrySet().stream().anyMatch(it -> it.getKey().startsWith(member)
           && new String(it.getValue(), StandardCharsets.ISO_8859_1).contains("open key")), "the last vote in " + member);
@@ -76,10 +76,10 @@ public class WriteTables {
         super.fire(count, key, at);
       }
     };
-    ALL.add(Replica.start(ledger, node -> {
+    ALL.add(Replica.builder(ledger).node(node -> {
       node.settings(Settings.of(Map.of("tables.store", store, "tables.memory", "16MiB")));
       place(node.transport(new Network()), "ledger", id, 7100);
-    }));
+    }).start());
   }
 
   /** Uses keys and sessions, and lets commands meet a backlog and a job. */
@@ -109,7 +109,7 @@ public class WriteTables {
   }
 
   static void send(String key, Command<Ledger, String> command) throws Exception {
-    OUTCOMES.put(key, ALL.get(0).client().call(key, MONTH, command)
+    OUTCOMES.put(key, ALL.get(0).client().call(command, CallOptions.defaults().withKey(key, MONTH))
         .exceptionally(e -> ((RefusedException) (e instanceof CompletionException ? e.getCause() : e)).code()).get());
   }
 

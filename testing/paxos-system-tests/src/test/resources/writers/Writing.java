@@ -83,7 +83,7 @@ final class Writing {
   }
 
   static int levelOf(PaxosNode<?, ?> node) {
-    return node.status().members().versions().level();
+    return node.details().members().versions().level();
   }
 
   static void require(boolean holds, String what) {

@@ -30,7 +30,7 @@ public record MembershipPreview(
    * @throws IllegalArgumentException if the target members are invalid, or if the status is that of
    *     a node that is not a member
    */
-  public static MembershipPreview of(NodeStatus status, Consumer<MembershipEdit> change) {
+  public static MembershipPreview of(NodeDetails status, Consumer<MembershipEdit> change) {
     SortedMap<NodeId, ConfiguredMember> present = status.members().members();
     if (!present.containsKey(status.identity().node())) { // its member list may be out of date
       throw new IllegalArgumentException(

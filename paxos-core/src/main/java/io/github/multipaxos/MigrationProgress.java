@@ -98,7 +98,7 @@ public final class MigrationProgress {
 
   /**
    * Returns the slot in which it has finished; 0 until then. A member needs the code of the
-   * migration until it has a {@linkplain NodeStatus#snapshotSlot snapshot} of at least this slot.
+   * migration until it has a {@linkplain NodeDetails#snapshotSlot snapshot} of at least this slot.
    */
   public long finishedSlot() {
     return finishedSlot;

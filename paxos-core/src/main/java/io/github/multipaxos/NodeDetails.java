@@ -1,195 +1,145 @@
 package io.github.multipaxos;
 
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
+import io.github.multipaxos.model.Versions;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
- * A point-in-time view of a node: its {@link NodeStatus}, and the facts for which that record has
- * no component of their own. Immutable. Later releases may add methods.
+ * The state of a node at one moment, for health checks and metrics. Immutable.
+ *
+ * <p>The slots are those that the protocol thread last published, so they may be slightly stale.
+ * {@link #appliedSlot} may be lower than {@link #chosenSlot}, but never higher.
  */
-public final class NodeDetails {
+public interface NodeDetails {
+  /** Returns the node's id, cluster and data directory. */
+  Identity identity();
 
-  private final NodeStatus status;
-  private final Duration lag;
-  private final Duration stall;
-  private final List<NodeWarning> warnings;
-  private final List<SkippedCommand> skipped;
-  private final Delays delays;
-  private final StateStatistics statistics;
-  private final SortedSet<NodeId> erasing;
-  private final Lagging lagging;
-  private final SortedMap<NodeId, Long> snapshotSlots;
+  /** Returns the node's role. */
+  Role role();
 
-  private record Lagging(SortedSet<NodeId> members, Optional<NodeId> pacing) {}
+  /** Returns the leader that this node knows, possibly itself; empty if none is known. */
+  Optional<NodeId> leader();
 
-  private record Delays(
-      SortedMap<NodeId, Duration> roundTrips,
-      SortedMap<NodeId, Duration> toQuorum,
-      SortedSet<NodeId> slow) {}
+  /** Returns the leader's ballot, or the highest ballot promised while no leader is known. */
+  Ballot ballot();
 
-  private NodeDetails(
-      NodeStatus status,
-      Duration lag,
-      Duration stall,
-      List<NodeWarning> warnings,
-      List<SkippedCommand> skipped,
-      Delays delays,
-      StateStatistics statistics,
-      SortedSet<NodeId> erasing,
-      Lagging lagging,
-      SortedMap<NodeId, Long> snapshotSlots) {
-    this.snapshotSlots = snapshotSlots;
-    this.lagging = lagging;
-    this.statistics = statistics;
-    this.erasing = erasing;
-    this.delays = delays;
-    this.status = status;
-    this.lag = lag;
-    this.stall = stall;
-    this.warnings = List.copyOf(warnings);
-    this.skipped = List.copyOf(skipped);
-  }
+  /** Returns the commit index: every slot up to this one is known to be chosen; 0 for none. */
+  long chosenSlot();
 
   /**
-   * Returns the details as far as a status alone tells them, for instance in a test. A status does
-   * not tell a failed download from a shortage, or a silent peer from an unreachable one; {@link
-   * PaxosNode#details} does.
+   * Returns the highest commit index that this node knows of in the cluster, even if it has yet to
+   * fetch the decrees; refreshed every five ticks (0.1 seconds by default). On a node that is up to
+   * date, {@code appliedSlot} has reached {@code knownSlot}.
    */
-  public static NodeDetails of(NodeStatus status) {
-    boolean isBehind = status.appliedSlot() < status.knownSlot();
-    return new NodeDetails(
-        status,
-        isBehind ? status.stalled() : Duration.ZERO,
-        isBehind ? Duration.ZERO : status.stalled(),
-        status.shortage().map(NodeWarning::shortage).stream().toList(),
-        List.of(),
-        new Delays(
-            Collections.emptySortedMap(),
-            Collections.emptySortedMap(),
-            Collections.emptySortedSet()),
-        StateStatistics.empty(),
-        Collections.emptySortedSet(),
-        new Lagging(Collections.emptySortedSet(), Optional.empty()),
-        Collections.unmodifiableSortedMap(
-            new TreeMap<>(Map.of(status.identity().node(), status.snapshotSlot()))));
-  }
+  long knownSlot();
 
-  /** Returns a copy with another {@link #lag}. */
-  public NodeDetails withLag(Duration lag) {
-    return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
-  }
+  /** Returns the last slot applied to the state machine; 0 for none. */
+  long appliedSlot();
 
-  /** Returns a copy with another {@link #stall}. */
-  public NodeDetails withStall(Duration stall) {
-    return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
-  }
+  /** Returns the slot of the newest snapshot on this node; 0 for none. */
+  long snapshotSlot();
 
-  /** Returns a copy with other {@link #warnings}. */
-  public NodeDetails withWarnings(List<NodeWarning> warnings) {
-    return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
-  }
+  /** Returns the snapshot that this node is downloading from a peer; empty if there is none. */
+  Optional<SnapshotTransfer> transfer();
 
-  /** Returns a copy with other {@link #skippedCommands}. */
-  public NodeDetails withSkippedCommands(List<SkippedCommand> skipped) {
-    return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
-  }
+  /** Returns the number of this node's proposals and reads that are in flight. */
+  int pendingOperations();
+
+  /** Returns the size of the commands in flight, in bytes. */
+  long pendingBytes();
 
   /**
-   * Returns a copy with other {@link #roundTrips}, {@link #quorumDelays} and {@link #slowMembers}.
+   * Returns the members of the cluster, as far as this node knows, including those that are joining
+   * or leaving. If this node is not among them, it was removed, or has not been added yet.
    */
-  public NodeDetails withDelays(
-      Map<NodeId, Duration> roundTrips, Map<NodeId, Duration> quorumDelays, Set<NodeId> slow) {
-    Delays copied =
-        new Delays(
-            Collections.unmodifiableSortedMap(new TreeMap<>(roundTrips)),
-            Collections.unmodifiableSortedMap(new TreeMap<>(quorumDelays)),
-            Collections.unmodifiableSortedSet(new TreeSet<>(slow)));
-    return new NodeDetails(
-        status, lag, stall, warnings, skipped, copied, statistics, erasing, lagging, snapshotSlots);
-  }
+  ClusterConfiguration members();
 
-  /** Returns a copy with other {@link #statistics}. */
-  public NodeDetails withStatistics(StateStatistics statistics) {
-    return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
-  }
+  /** Returns what this node knows about each other member. */
+  SortedMap<NodeId, PeerStatus> peers();
+
+  /**
+   * Returns the newest feature level and command version that each member supports, including this
+   * node; empty if this node does not lead. For a member that does not respond, {@code supported}
+   * shows the versions that the cluster currently uses.
+   */
+  SortedMap<NodeId, Versions> supported();
+
+  /**
+   * Returns the members that have yet to confirm this node's new data directory. A member confirms
+   * the directory only if it has never seen this node's id with another directory. This node does
+   * not vote or lead until {@code awaited} is empty.
+   */
+  SortedSet<NodeId> awaited();
+
+  /**
+   * Returns the time since the node last processed events. A healthy node processes events at least
+   * once per tick; a long time means that the disk or a callback is blocking the protocol thread.
+   */
+  Duration sinceIteration();
+
+  /**
+   * Returns why the node rejects new commands, or else why it cannot store a snapshot that it
+   * downloads, for instance because its disk is full; empty if neither. {@link #warnings} tells the
+   * two apart.
+   */
+  Optional<String> shortage();
+
+  /**
+   * Returns how many damaged or missing records this node has found in its log since it was
+   * started; it fetches them from its peers. More than 0 means that the disk may be failing.
+   */
+  long damagedRecords();
+
+  /**
+   * Returns how long the certificate that this node presents to its peers is still valid, negative
+   * if it has expired; empty if the connections are plain text.
+   */
+  Optional<Duration> certificateValidity();
+
+  /** Returns why the node stopped; empty if it has not failed. */
+  Optional<String> failure();
 
   /**
    * Returns the sizes of the tables and of the newest snapshot, and the counts of failed commands.
    */
-  public StateStatistics statistics() {
-    return statistics;
-  }
-
-  /** Returns a copy with other members that are {@link #erasing}. */
-  public NodeDetails withErasing(Set<NodeId> members) {
-    SortedSet<NodeId> copied = Collections.unmodifiableSortedSet(new TreeSet<>(members));
-    return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, copied, lagging, snapshotSlots);
-  }
+  StateStatistics statistics();
 
   /**
    * Returns the members that have yet to finish the latest {@linkplain PaxosNode#erase erasure}, as
    * far as this node has applied the log.
    */
-  public SortedSet<NodeId> erasing() {
-    return erasing;
-  }
-
-  /** Returns the status of the same moment. */
-  public NodeStatus status() {
-    return status;
-  }
-
-  /**
-   * Returns the id that tells the cluster from others of the same name, as 16 hexadecimal digits;
-   * empty until this node knows one.
-   */
-  public Optional<String> clusterId() {
-    long id = status.members().clusterId();
-    return id == 0 ? Optional.empty() : Optional.of(HexFormat.of().toHexDigits(id));
-  }
+  SortedSet<NodeId> erasing();
 
   /**
    * Returns how long the node has not been up to date, because it applies slots too slowly or knows
    * no leader. Up to a quarter of {@link PaxosConfig#operationTimeout} counts as zero, once the
    * node has been up to date since its start. Refreshed every five ticks.
    */
-  public Duration lag() {
-    return lag;
-  }
+  Duration lag();
 
   /**
    * Returns how long the next slot has lacked a quorum, although a leader has proposed a decree for
    * it and this node has voted; zero in an idle or working cluster.
    */
-  public Duration stall() {
-    return stall;
-  }
+  Duration stall();
 
   /**
    * Returns the round trip to each peer, as the mean of the last five seconds, or longer if the
    * election timeout is above two seconds. A peer has no entry if it has had no direct link in that
    * time, or runs a release that does not measure.
    */
-  public SortedMap<NodeId, Duration> roundTrips() {
-    return delays.roundTrips();
-  }
+  SortedMap<NodeId, Duration> roundTrips();
 
   /**
    * Returns for each member, this node included, how long it would take as the leader to have a
@@ -197,9 +147,7 @@ public final class NodeDetails {
    * and includes distance, lost packets, syncs and pauses. A member has no entry unless it has
    * round trips to a quorum.
    */
-  public SortedMap<NodeId, Duration> quorumDelays() {
-    return delays.toQuorum();
-  }
+  SortedMap<NodeId, Duration> quorumDelays();
 
   /**
    * Returns the members to which the cluster does not move leadership by itself, because another
@@ -217,25 +165,14 @@ public final class NodeDetails {
    * many seconds, or if all links lose packets at the same rate. To prevent that, give a higher
    * priority to the member that is nearest to the callers.
    */
-  public SortedSet<NodeId> slowMembers() {
-    return delays.slow();
-  }
-
-  /** Returns a copy with other {@link #laggingMembers} and another {@link #pacingMember}. */
-  public NodeDetails withLagging(Set<NodeId> members, Optional<NodeId> pacing) {
-    Lagging copied = new Lagging(Collections.unmodifiableSortedSet(new TreeSet<>(members)), pacing);
-    return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, copied, snapshotSlots);
-  }
+  SortedSet<NodeId> slowMembers();
 
   /**
    * Returns the members, this node included, that could not serve callers now: they say that their
    * state machine is not up to date, or that they accept no commands. Such a member becomes the
    * leader only if no other can. Witnesses and members without a direct link are left out.
    */
-  public SortedSet<NodeId> laggingMembers() {
-    return lagging.members();
-  }
+  SortedSet<NodeId> laggingMembers();
 
   /**
    * Returns the member for which this leader slows the writers; empty on other nodes. The leader
@@ -260,64 +197,70 @@ public final class NodeDetails {
    * <p>Each member counts the five minutes and the hour in its own memory. So a leader that has
    * itself restarted meanwhile counts them anew.
    */
-  public Optional<NodeId> pacingMember() {
-    return lagging.pacing();
-  }
+  Optional<NodeId> pacingMember();
 
   /**
-   * Returns {@link NodeStatus#spareVoters} without the {@link #laggingMembers}. Those still vote,
-   * so this is -1 only if that number is.
-   */
-  public int spareVoters() {
-    return Math.min(status.spareVoters(), Math.max(0, status.spareVotersWithout(laggingMembers())));
-  }
-
-  /** Returns a copy with other {@link #snapshotSlots}. */
-  public NodeDetails withSnapshotSlots(Map<NodeId, Long> slots) {
-    SortedMap<NodeId, Long> copied = Collections.unmodifiableSortedMap(new TreeMap<>(slots));
-    return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, copied);
-  }
-
-  /**
-   * Returns the {@link NodeStatus#snapshotSlot} of this node, and that which each other member has
+   * Returns the {@link NodeDetails#snapshotSlot} of this node, and that which each other member has
    * reported in the last seconds. A member is left out if it is down, or has no direct link with
    * this node.
    */
-  public SortedMap<NodeId, Long> snapshotSlots() {
-    return snapshotSlots;
-  }
+  SortedMap<NodeId, Long> snapshotSlots();
 
   /** Returns what needs an operator's attention; empty if nothing. */
-  public List<NodeWarning> warnings() {
-    return warnings;
-  }
+  List<NodeWarning> warnings();
 
   /** Returns the commands that the cluster has skipped, as far as this node has come. */
-  public List<SkippedCommand> skippedCommands() {
-    return skipped;
-  }
+  List<SkippedCommand> skippedCommands();
 
-  /** Returns whether there is a warning {@link NodeWarning#SILENT_PEER} about a member. */
-  public boolean isSilent(NodeId peer) {
-    return warnings(NodeWarning.SILENT_PEER).anyMatch(it -> it.peer().equals(Optional.of(peer)));
-  }
-
-  Stream<NodeWarning> warnings(String code) {
-    return warnings.stream().filter(it -> it.code().equals(code));
+  /** Returns for each other member whether it is connected. */
+  default SortedMap<NodeId, Boolean> connected() {
+    SortedMap<NodeId, Boolean> connected = new TreeMap<>();
+    peers().forEach((member, peer) -> connected.put(member, peer.isConnected()));
+    return connected;
   }
 
   /**
-   * Returns whether the node is live and ready, as {@link NodeStatus#health} does. The reasons
+   * Returns the members that block a cluster upgrade: those not known to support a version that
+   * another member supports, because they run an older release or do not respond. Only the leader
+   * tracks this; on other nodes the set is empty.
+   */
+  default SortedSet<NodeId> delayingUpgrade() {
+    return members().delayingUpgrade(supported());
+  }
+
+  /**
+   * Returns whether the node is live and ready, as {@link NodeDetails#health} does. The reasons
    * include the messages of all warnings.
    */
-  public NodeHealth health() {
+  default NodeHealth health() {
     return NodeHealth.of(this);
   }
 
-  @Override
-  public String toString() {
-    return "NodeDetails[lag=%s, stall=%s, warnings=%s, status=%s]"
-        .formatted(lag, stall, warnings, status);
+  /** Returns whether there is a warning {@link NodeWarning#SILENT_PEER} about a member. */
+  default boolean isSilent(NodeId peer) {
+    return NodeHealth.warningsOf(this, NodeWarning.SILENT_PEER)
+        .anyMatch(it -> it.peer().equals(Optional.of(peer)));
+  }
+
+  /**
+   * Returns the id that tells the cluster from others of the same name, as 16 hexadecimal digits;
+   * empty until this node knows one.
+   */
+  default Optional<String> clusterId() {
+    long id = members().clusterId();
+    return id == 0 ? Optional.empty() : Optional.of(HexFormat.of().toHexDigits(id));
+  }
+
+  /**
+   * Returns how many more voters may fail without the cluster losing its quorum; -1 if the voters
+   * that this node can reach do not form a quorum, or if none of them may lead. Counts the voters
+   * with which this node is connected, and this node if it can vote, but not those that lag. Only
+   * the leader notices a connected peer that does not answer, for instance because its disk is
+   * full. For monitoring, use the lowest value that any node reports.
+   */
+  default int spareVoters() {
+    return Math.min(
+        NodeHealth.spareVoters(this, Set.of()),
+        Math.max(0, NodeHealth.spareVoters(this, laggingMembers())));
   }
 }

@@ -2,6 +2,7 @@ package io.github.multipaxos;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import java.time.Duration;
@@ -9,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -50,18 +53,17 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   }
 
   static NodeHealth of(NodeDetails details) {
-    NodeStatus status = details.status();
-    if (status.role() == Role.STOPPED || status.failure().isPresent()) {
+    if (details.role() == Role.STOPPED || details.failure().isPresent()) {
       String why =
-          status.failure().map(it -> "the node has stopped: " + it).orElse("the node is closed");
+          details.failure().map(it -> "the node has stopped: " + it).orElse("the node is closed");
       return new NodeHealth(false, false, withWarnings(List.of(why), details));
     }
-    boolean isLive = status.sinceIteration().compareTo(MAX_SINCE_ITERATION) <= 0;
-    long behind = status.knownSlot() - status.appliedSlot();
+    boolean isLive = details.sinceIteration().compareTo(MAX_SINCE_ITERATION) <= 0;
+    long behind = details.knownSlot() - details.appliedSlot();
     List<String> reasons = new ArrayList<>();
-    boolean isBlocked = status.sinceIteration().compareTo(MAX_BLOCKED) > 0;
+    boolean isBlocked = details.sinceIteration().compareTo(MAX_BLOCKED) > 0;
     if (isBlocked) {
-      reasons.add(blocked(status.sinceIteration()));
+      reasons.add(blocked(details.sinceIteration()));
     }
     List<String> obstacles =
         Stream.of(
@@ -69,34 +71,35 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
                 NodeWarning.SHORTAGE,
                 NodeWarning.DOWNLOAD_FAILED,
                 NodeWarning.NOT_JOINED)
-            .flatMap(details::warnings)
+            .flatMap(code -> warningsOf(details, code))
             .map(NodeWarning::message)
             .toList();
     reasons.addAll(obstacles);
-    if (!status.awaited().isEmpty()) {
-      reasons.add(notConfirmed(status));
-    } else if (status.leader().isEmpty()) {
-      boolean isMember = status.members().members().containsKey(status.identity().node());
-      boolean hasTakenPart = isMember && !status.ballot().equals(Ballot.NONE);
-      boolean hasLostQuorum = hasTakenPart && status.spareVoters() < 0;
-      if (hasLostQuorum || details.warnings(NodeWarning.NOT_JOINED).findAny().isEmpty()) {
-        reasons.add(noLeader(status)); // otherwise the warning says what it waits for
+    if (!details.awaited().isEmpty()) {
+      reasons.add(notConfirmed(details));
+    } else if (details.leader().isEmpty()) {
+      boolean isMember = details.members().members().containsKey(details.identity().node());
+      boolean hasTakenPart = isMember && !details.ballot().equals(Ballot.NONE);
+      boolean hasLostQuorum = hasTakenPart && spareVoters(details, Set.of()) < 0;
+      if (hasLostQuorum || warningsOf(details, NodeWarning.NOT_JOINED).findAny().isEmpty()) {
+        reasons.add(noLeader(details)); // otherwise the warning says what it waits for
       }
-    } else if (status.spareVoters() < 1) {
+    } else if (spareVoters(details, Set.of()) < 1) {
       addUnreachable(details, reasons);
     }
     boolean isStalled = behind <= 0 && details.stall().compareTo(MAX_STALL) > 0;
     if (isStalled) {
       reasons.add(stalled(details.stall()));
     }
-    addRefusals(status, reasons);
-    status.transfer().ifPresent(it -> reasons.add(fetching(it)));
+    addRefusals(details, reasons);
+    details.transfer().ifPresent(it -> reasons.add(fetching(it)));
     boolean isBehind = behind > MAX_SLOTS_BEHIND || (behind > 0 && !details.lag().isZero());
     if (isBehind) {
       reasons.add(catchingUp(details.lag(), behind));
     }
-    boolean isUpToDate = status.transfer().isEmpty() && !isBehind;
-    boolean isServing = status.leader().isPresent() && !lacksQuorum(status) && obstacles.isEmpty();
+    boolean isUpToDate = details.transfer().isEmpty() && !isBehind;
+    boolean isServing =
+        details.leader().isPresent() && !lacksQuorum(details) && obstacles.isEmpty();
     return new NodeHealth(
         isLive,
         !isBlocked && isUpToDate && isServing && !isStalled,
@@ -129,62 +132,62 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
         + " full or blocked disk";
   }
 
-  private static String notConfirmed(NodeStatus status) {
-    List<NodeId> absent = startable(status.awaited(), status);
+  private static String notConfirmed(NodeDetails details) {
+    List<NodeId> absent = startable(details.awaited(), details);
     return "waiting for "
-        + nodes(status.awaited())
+        + nodes(details.awaited())
         + " to confirm this data directory: it is new, and this node does not vote before"
-        + (absent.isEmpty() ? "" : ". Start " + addresses(absent, status));
+        + (absent.isEmpty() ? "" : ". Start " + addresses(absent, details));
   }
 
-  private static String noLeader(NodeStatus status) {
-    if (status.transfer().isPresent()) { // the members in the status may be out of date
+  private static String noLeader(NodeDetails details) {
+    if (details.transfer().isPresent()) { // the members in the status may be out of date
       return "no leader yet: this node must catch up to learn the current members";
     }
-    if (!status.members().members().containsKey(status.identity().node())) {
-      return notAMember(status);
+    if (!details.members().members().containsKey(details.identity().node())) {
+      return notAMember(details);
     }
-    List<NodeId> unreachable = unreachableVoters(status);
-    if (status.spareVoters() < 0 && !unreachable.isEmpty()) {
-      return noQuorum(unreachable, status);
+    List<NodeId> unreachable = unreachableVoters(details);
+    if (spareVoters(details, Set.of()) < 0 && !unreachable.isEmpty()) {
+      return noQuorum(unreachable, details);
     }
-    List<NodeId> absent = startable(unreachable, status);
+    List<NodeId> absent = startable(unreachable, details);
     return "no leader yet: an election is in progress"
         + (absent.isEmpty()
             ? ""
             : ". If this lasts, start "
-                + addresses(absent, status)
+                + addresses(absent, details)
                 + ", and check the status of the other voters for a full disk");
   }
 
-  private static String notAMember(NodeStatus status) {
-    int lastId = status.members().lastId();
-    if (status.identity().node().value() <= lastId) {
+  private static String notAMember(NodeDetails details) {
+    int lastId = details.members().lastId();
+    if (details.identity().node().value() <= lastId) {
       // Released versions of "paxos members" look for "it was removed from the cluster".
       return "this node is not a member: it was removed from the cluster. Stop it when the change"
           + " is complete. To add it as a new member, give it an empty data directory and an id"
           + " above "
           + lastId;
     }
-    List<NodeId> absent = startable(status.peers().keySet(), status);
-    boolean isAlone = !absent.isEmpty() && !status.connected().containsValue(true);
+    List<NodeId> absent = startable(details.peers().keySet(), details);
+    boolean isAlone = !absent.isEmpty() && !details.connected().containsValue(true);
     return "this node is not a member yet: "
         + (isAlone
-            ? "it cannot reach " + addresses(absent, status)
+            ? "it cannot reach " + addresses(absent, details)
             : "add it on a member. If it was added already, the status of that member says why"
                 + " the two do not connect");
   }
 
-  private static String noQuorum(List<NodeId> unreachable, NodeStatus status) {
-    List<NodeId> absent = startable(unreachable, status);
+  private static String noQuorum(List<NodeId> unreachable, NodeDetails details) {
+    List<NodeId> absent = startable(unreachable, details);
     return "no quorum: "
         + unreachable.size()
         + " of "
-        + status.members().membership().voters().size()
+        + details.members().membership().voters().size()
         + " unreachable"
         + (absent.isEmpty()
             ? ""
-            : ". Start " + addresses(absent, status) + ", or restore the connection")
+            : ". Start " + addresses(absent, details) + ", or restore the connection")
         + ". If they were replaced, ask a new member for its status"
         + ". If these nodes or their data are permanently lost, see 'paxos recover'";
   }
@@ -194,16 +197,17 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
    * has refused the connection, because that node is already running, or would be refused again. It
    * also omits a member at this node's own address, which this node is about to replace.
    */
-  private static List<NodeId> startable(Collection<NodeId> nodes, NodeStatus status) {
+  private static List<NodeId> startable(Collection<NodeId> nodes, NodeDetails details) {
     return nodes.stream()
-        .filter(node -> !status.peers().containsKey(node) || !status.peers().get(node).isRefused())
-        .filter(node -> !hasOwnAddress(node, status))
+        .filter(
+            node -> !details.peers().containsKey(node) || !details.peers().get(node).isRefused())
+        .filter(node -> !hasOwnAddress(node, details))
         .toList();
   }
 
-  private static boolean hasOwnAddress(NodeId node, NodeStatus status) {
-    ConfiguredMember self = status.members().members().get(status.identity().node());
-    PeerStatus peer = status.peers().get(node);
+  private static boolean hasOwnAddress(NodeId node, NodeDetails details) {
+    ConfiguredMember self = details.members().members().get(details.identity().node());
+    PeerStatus peer = details.peers().get(node);
     return self != null
         && peer != null
         && !peer.address().isEmpty()
@@ -214,8 +218,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
    * Adds a reason for each refused connection. An operator must fix the cause of a refusal even if
    * the cluster still has a quorum.
    */
-  private static void addRefusals(NodeStatus status, List<String> reasons) {
-    status
+  private static void addRefusals(NodeDetails details, List<String> reasons) {
+    details
         .peers()
         .forEach(
             (node, peer) -> {
@@ -226,23 +230,22 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   }
 
   private static void addUnreachable(NodeDetails details, List<String> reasons) {
-    NodeStatus status = details.status();
-    List<NodeId> unreachable = unreachableVoters(status);
+    List<NodeId> unreachable = unreachableVoters(details);
     if (unreachable.stream().anyMatch(details::isSilent)) { // starting them would not help
       reasons.add(
-          (lacksQuorum(status) ? "no quorum: " : "")
+          (lacksQuorum(details) ? "no quorum: " : "")
               + nodes(unreachable)
               + (unreachable.size() == 1 ? " does" : " do")
               + " not answer"
-              + (lacksQuorum(status) ? "" : "; the cluster stops if one more voter fails"));
-    } else if (lacksQuorum(status) && !unreachable.isEmpty()) {
-      reasons.add(noQuorum(unreachable, status));
+              + (lacksQuorum(details) ? "" : "; the cluster stops if one more voter fails"));
+    } else if (lacksQuorum(details) && !unreachable.isEmpty()) {
+      reasons.add(noQuorum(unreachable, details));
     } else if (!unreachable.isEmpty()) {
       reasons.add(
           nodes(unreachable)
               + (unreachable.size() == 1 ? " is" : " are")
               + " unreachable"
-              + (status.spareVoters() < 0
+              + (spareVoters(details, Set.of()) < 0
                   ? " from this node"
                   : "; the cluster stops if one more voter fails"));
     }
@@ -252,14 +255,14 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
    * Returns whether this node is the leader but is not connected to a quorum. Such a leader soon
    * steps down.
    */
-  private static boolean lacksQuorum(NodeStatus status) {
-    return status.role() == Role.LEADER && status.spareVoters() < 0;
+  private static boolean lacksQuorum(NodeDetails details) {
+    return details.role() == Role.LEADER && spareVoters(details, Set.of()) < 0;
   }
 
-  private static List<NodeId> unreachableVoters(NodeStatus status) {
-    return status.members().membership().voters().stream()
-        .filter(voter -> status.peers().containsKey(voter))
-        .filter(voter -> !status.peers().get(voter).isConnected())
+  private static List<NodeId> unreachableVoters(NodeDetails details) {
+    return details.members().membership().voters().stream()
+        .filter(voter -> details.peers().containsKey(voter))
+        .filter(voter -> !details.peers().get(voter).isConnected())
         .toList();
   }
 
@@ -273,12 +276,12 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
         + join(nodes.stream().map(NodeId::toString).toList());
   }
 
-  private static String addresses(Collection<NodeId> nodes, NodeStatus status) {
-    return join(nodes.stream().map(node -> name(node, status)).toList());
+  private static String addresses(Collection<NodeId> nodes, NodeDetails details) {
+    return join(nodes.stream().map(node -> name(node, details)).toList());
   }
 
-  private static String name(NodeId node, NodeStatus status) {
-    PeerStatus peer = status.peers().get(node);
+  private static String name(NodeId node, NodeDetails details) {
+    PeerStatus peer = details.peers().get(node);
     return peer == null ? "node " + node : peer.name(node);
   }
 
@@ -287,5 +290,30 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     return last < 1
         ? String.join("", items)
         : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+  }
+
+  /**
+   * Counts as {@link NodeDetails#spareVoters} does, but without these voters in place of the
+   * lagging ones.
+   */
+  static int spareVoters(NodeDetails details, Set<NodeId> excluded) {
+    Membership membership = details.members().membership();
+    boolean canVote =
+        details.role() != Role.STOPPED
+            && details.awaited().isEmpty()
+            && details.shortage().isEmpty();
+    Set<NodeId> reachable = new TreeSet<>();
+    for (NodeId voter : membership.voters()) {
+      PeerStatus peer = details.peers().get(voter);
+      if (peer == null ? canVote : peer.isConnected()) {
+        reachable.add(voter);
+      }
+    }
+    reachable.removeAll(excluded);
+    return membership.spareFailures(reachable);
+  }
+
+  static Stream<NodeWarning> warningsOf(NodeDetails details, String code) {
+    return details.warnings().stream().filter(it -> it.code().equals(code));
   }
 }

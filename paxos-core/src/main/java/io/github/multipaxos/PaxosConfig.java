@@ -3,7 +3,10 @@ package io.github.multipaxos;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.parse.Values;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of one node. Immutable; all values are validated when it is built. {@link
@@ -43,66 +46,8 @@ import java.util.Locale;
  * <p>Do not expect a data directory to shrink much, because the member keeps old files for reuse.
  * While a peer downloads a snapshot, the member may keep that snapshot and all later commands for
  * longer than usual.
- *
- * @param tick the resolution of all protocol timers; the other intervals are rounded up to whole
- *     ticks
- * @param heartbeat how often an idle leader sends heartbeats
- * @param electionTimeout the minimum time without messages from a leader after which a follower
- *     campaigns. Each follower waits a random time between one and two election timeouts
- * @param retransmit how long a node waits for a reply before it sends a message again
- * @param operationTimeout the default timeout of proposals and reads
- * @param closeTimeout how long {@link PaxosNode#close()} waits for operations in flight
- * @param windowSlots the maximum number of slots that a leader has in flight
- * @param windowBytes the maximum size of the decrees that a leader has in flight, in bytes
- * @param batchBytes the maximum size of a batch (the commands that share a slot), in bytes. A
- *     single larger command gets a slot of its own
- * @param maxCommandBytes the maximum size of an encoded command, in bytes
- * @param maxPendingOperations the maximum number of this node's proposals and reads in flight;
- *     further ones are rejected as {@link ErrorCodes#OVERLOADED}
- * @param maxPendingBytes the maximum size of this node's commands in flight, in bytes
- * @param inboxBytes how many bytes of messages from peers may be queued before the node stops
- *     reading from the network (back-pressure)
- * @param applyQueueBytes how many bytes of chosen decrees may wait in memory for the state machine;
- *     decrees beyond this limit are read back from the log when they are needed
- * @param applyApart whether commands and queries always run on the apply thread. If {@code
- *     applyApart} is false, commands and queries run on the protocol thread as long as recent ones
- *     were fast
- * @param snapshotBytes how many bytes the log may grow on disk after a snapshot before the node
- *     takes the next one and compacts the log; after a larger snapshot, the log grows by the size
- *     of that snapshot. Up to 1 GiB, much time in the state machine causes a snapshot too. 0 to
- *     take snapshots only on request
- * @param transferBytesPerSecond the maximum rate at which the node downloads a snapshot from a peer
- * @param leaseDuration how long a node that acknowledges a heartbeat refuses to promise a higher
- *     ballot to other nodes, so that the leader can serve {@link Consistency#LEASE} reads without
- *     contacting a quorum. Zero, the default, disables leases. Must be the same on every node
- * @param clockDrift the maximum error of any node's clock rate while leases are used: 0.01 allows a
- *     clock to gain or lose one second in 100. Must be the same on every node
- * @param upgradeDelay for how long all members must have supported a newer feature level or command
- *     version before the cluster activates it; no member can be rolled back to an older release
- *     afterwards. Zero disables automatic upgrades; an operator then calls {@link
- *     MembershipEdit#upgrade}
  */
-public record PaxosConfig(
-    Duration tick,
-    Duration heartbeat,
-    Duration electionTimeout,
-    Duration retransmit,
-    Duration operationTimeout,
-    Duration closeTimeout,
-    int windowSlots,
-    long windowBytes,
-    int batchBytes,
-    int maxCommandBytes,
-    int maxPendingOperations,
-    long maxPendingBytes,
-    long inboxBytes,
-    long applyQueueBytes,
-    boolean applyApart,
-    long snapshotBytes,
-    long transferBytesPerSecond,
-    Duration leaseDuration,
-    double clockDrift,
-    Duration upgradeDelay) {
+public final class PaxosConfig {
 
   /**
    * The upper bound of {@link #maxCommandBytes}: 8 MiB. A command must fit in one network frame.
@@ -114,8 +59,52 @@ public record PaxosConfig(
    */
   private static final double DRIFT_LIMIT = 0.25;
 
-  /** Validates each setting, and checks that the settings are consistent with each other. */
-  public PaxosConfig {
+  private final Duration tick;
+  private final Duration heartbeat;
+  private final Duration electionTimeout;
+  private final Duration retransmit;
+  private final Duration operationTimeout;
+  private final Duration closeTimeout;
+  private final int windowSlots;
+  private final long windowBytes;
+  private final int batchBytes;
+  private final int maxCommandBytes;
+  private final int maxPendingOperations;
+  private final long maxPendingBytes;
+  private final long inboxBytes;
+  private final long applyQueueBytes;
+  private final boolean applyApart;
+  private final long snapshotBytes;
+  private final long transferBytesPerSecond;
+  private final Duration leaseDuration;
+  private final double clockDrift;
+  private final Duration upgradeDelay;
+  private final Optional<Boolean> suspectSilence;
+  private final Duration eraseAfter;
+
+  private PaxosConfig(
+      Duration tick,
+      Duration heartbeat,
+      Duration electionTimeout,
+      Duration retransmit,
+      Duration operationTimeout,
+      Duration closeTimeout,
+      int windowSlots,
+      long windowBytes,
+      int batchBytes,
+      int maxCommandBytes,
+      int maxPendingOperations,
+      long maxPendingBytes,
+      long inboxBytes,
+      long applyQueueBytes,
+      boolean applyApart,
+      long snapshotBytes,
+      long transferBytesPerSecond,
+      Duration leaseDuration,
+      double clockDrift,
+      Duration upgradeDelay,
+      Optional<Boolean> suspectSilence,
+      Duration eraseAfter) {
     require(!tick.isNegative() && !tick.isZero(), "tick must be positive, was " + text(tick));
     require(
         heartbeat.compareTo(tick) >= 0,
@@ -174,6 +163,212 @@ public record PaxosConfig(
         "clockDrift must be 0 to " + DRIFT_LIMIT + ", was " + clockDrift);
     require(
         !upgradeDelay.isNegative(), "upgradeDelay must not be negative, was " + text(upgradeDelay));
+    checkedEraseAfter(eraseAfter);
+    this.tick = tick;
+    this.heartbeat = heartbeat;
+    this.electionTimeout = electionTimeout;
+    this.retransmit = retransmit;
+    this.operationTimeout = operationTimeout;
+    this.closeTimeout = closeTimeout;
+    this.windowSlots = windowSlots;
+    this.windowBytes = windowBytes;
+    this.batchBytes = batchBytes;
+    this.maxCommandBytes = maxCommandBytes;
+    this.maxPendingOperations = maxPendingOperations;
+    this.maxPendingBytes = maxPendingBytes;
+    this.inboxBytes = inboxBytes;
+    this.applyQueueBytes = applyQueueBytes;
+    this.applyApart = applyApart;
+    this.snapshotBytes = snapshotBytes;
+    this.transferBytesPerSecond = transferBytesPerSecond;
+    this.leaseDuration = leaseDuration;
+    this.clockDrift = clockDrift;
+    this.upgradeDelay = upgradeDelay;
+    this.suspectSilence = suspectSilence;
+    this.eraseAfter = eraseAfter;
+  }
+
+  /**
+   * Returns the resolution of all protocol timers; the other intervals are rounded up to whole
+   * ticks.
+   */
+  public Duration tick() {
+    return tick;
+  }
+
+  /** Returns how often an idle leader sends heartbeats. */
+  public Duration heartbeat() {
+    return heartbeat;
+  }
+
+  /**
+   * Returns the minimum time without messages from a leader after which a follower campaigns. Each
+   * follower waits a random time between one and two election timeouts.
+   */
+  public Duration electionTimeout() {
+    return electionTimeout;
+  }
+
+  /** Returns how long a node waits for a reply before it sends a message again. */
+  public Duration retransmit() {
+    return retransmit;
+  }
+
+  /** Returns the default timeout of proposals and reads. */
+  public Duration operationTimeout() {
+    return operationTimeout;
+  }
+
+  /** Returns how long {@link PaxosNode#close()} waits for operations in flight. */
+  public Duration closeTimeout() {
+    return closeTimeout;
+  }
+
+  /** Returns the maximum number of slots that a leader has in flight. */
+  public int windowSlots() {
+    return windowSlots;
+  }
+
+  /** Returns the maximum size of the decrees that a leader has in flight, in bytes. */
+  public long windowBytes() {
+    return windowBytes;
+  }
+
+  /**
+   * Returns the maximum size of a batch (the commands that share a slot), in bytes. A single larger
+   * command gets a slot of its own.
+   */
+  public int batchBytes() {
+    return batchBytes;
+  }
+
+  /** Returns the maximum size of an encoded command, in bytes. */
+  public int maxCommandBytes() {
+    return maxCommandBytes;
+  }
+
+  /**
+   * Returns the maximum number of this node's proposals and reads in flight; further ones are
+   * rejected as {@link ErrorCodes#OVERLOADED}.
+   */
+  public int maxPendingOperations() {
+    return maxPendingOperations;
+  }
+
+  /** Returns the maximum size of this node's commands in flight, in bytes. */
+  public long maxPendingBytes() {
+    return maxPendingBytes;
+  }
+
+  /**
+   * Returns how many bytes of messages from peers may be queued before the node stops reading from
+   * the network (back-pressure).
+   */
+  public long inboxBytes() {
+    return inboxBytes;
+  }
+
+  /**
+   * Returns how many bytes of chosen decrees may wait in memory for the state machine; decrees
+   * beyond this limit are read back from the log when they are needed.
+   */
+  public long applyQueueBytes() {
+    return applyQueueBytes;
+  }
+
+  /**
+   * Returns whether commands and queries always run on the apply thread. If {@code applyApart} is
+   * false, commands and queries run on the protocol thread as long as recent ones were fast.
+   */
+  public boolean applyApart() {
+    return applyApart;
+  }
+
+  /**
+   * Returns how many bytes the log may grow on disk after a snapshot before the node takes the next
+   * one and compacts the log; after a larger snapshot, the log grows by the size of that snapshot.
+   * Up to 1 GiB, much time in the state machine causes a snapshot too. 0 to take snapshots only on
+   * request.
+   */
+  public long snapshotBytes() {
+    return snapshotBytes;
+  }
+
+  /** Returns the maximum rate at which the node downloads a snapshot from a peer. */
+  public long transferBytesPerSecond() {
+    return transferBytesPerSecond;
+  }
+
+  /**
+   * Returns how long a node that acknowledges a heartbeat refuses to promise a higher ballot to
+   * other nodes, so that the leader can serve {@link Consistency#LEASE} reads without contacting a
+   * quorum. Zero, the default, disables leases. Must be the same on every node.
+   */
+  public Duration leaseDuration() {
+    return leaseDuration;
+  }
+
+  /**
+   * Returns the maximum error of any node's clock rate while leases are used: 0.01 allows a clock
+   * to gain or lose one second in 100. Must be the same on every node.
+   */
+  public double clockDrift() {
+    return clockDrift;
+  }
+
+  /**
+   * Returns for how long all members must have supported a newer feature level or command version
+   * before the cluster activates it; no member can be rolled back to an older release afterwards.
+   * Zero disables automatic upgrades; an operator then calls {@link MembershipEdit#upgrade}.
+   */
+  public Duration upgradeDelay() {
+    return upgradeDelay;
+  }
+
+  /** Returns what {@link Builder#suspectSilence} was given; empty for the default. */
+  public Optional<Boolean> suspectSilence() {
+    return suspectSilence;
+  }
+
+  /** Returns how long after a command the cluster erases by itself; zero for never. */
+  public Duration eraseAfter() {
+    return eraseAfter;
+  }
+
+  private List<Object> values() {
+    return List.of(
+        tick,
+        heartbeat,
+        electionTimeout,
+        retransmit,
+        operationTimeout,
+        closeTimeout,
+        windowSlots,
+        windowBytes,
+        batchBytes,
+        maxCommandBytes,
+        maxPendingOperations,
+        maxPendingBytes,
+        inboxBytes,
+        applyQueueBytes,
+        applyApart,
+        snapshotBytes,
+        transferBytesPerSecond,
+        leaseDuration,
+        clockDrift,
+        upgradeDelay,
+        suspectSilence,
+        eraseAfter);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof PaxosConfig that && values().equals(that.values());
+  }
+
+  @Override
+  public int hashCode() {
+    return values().hashCode();
   }
 
   /** Returns a duration as a setting is written, such as {@code 0.02s}. */
@@ -185,6 +380,13 @@ public record PaxosConfig(
     if (!holds) {
       throw new IllegalArgumentException(message);
     }
+  }
+
+  private static Duration checkedEraseAfter(Duration time) {
+    require(
+        time.isZero() || time.toSeconds() >= 1,
+        "erase-after must be at least 1s, or 0 to turn it off");
+    return time;
   }
 
   /** Returns the default configuration. */
@@ -219,7 +421,11 @@ public record PaxosConfig(
         settings.get("transfer-bytes-per-second", Values::size).orElse(transferBytesPerSecond),
         settings.get("lease-duration", Values::duration).orElse(leaseDuration),
         settings.get("clock-drift", Values::decimal).orElse(clockDrift),
-        settings.get("upgrade-delay", Values::duration).orElse(upgradeDelay));
+        settings.get("upgrade-delay", Values::duration).orElse(upgradeDelay),
+        settings.get("suspect-silence", Values::bool).or(this::suspectSilence),
+        settings
+            .get("erase-after", it -> checkedEraseAfter(Values.duration(it)))
+            .orElse(eraseAfter));
   }
 
   /** Returns a builder that starts with the defaults. */
@@ -249,6 +455,8 @@ public record PaxosConfig(
     private Duration leaseDuration = Duration.ZERO;
     private double clockDrift = 0.01;
     private Duration upgradeDelay = Duration.ofMinutes(5);
+    private Optional<Boolean> suspectSilence = Optional.empty();
+    private Duration eraseAfter = Duration.ZERO;
 
     private Builder() {}
 
@@ -435,7 +643,7 @@ public record PaxosConfig(
      * back to the previous release, but postpones new features.
      *
      * <p>The leader also waits while a member is down or restores a snapshot, while a voter is
-     * joining or lags, and while the state is disputed. {@link NodeStatus#delayingUpgrade} lists
+     * joining or lags, and while the state is disputed. {@link NodeDetails#delayingUpgrade} lists
      * the members for which it waits. If you roll a member back just after the activation has
      * begun, it may still complete. That member then stops with its data intact, so restart it with
      * the new release.
@@ -452,6 +660,49 @@ public record PaxosConfig(
      */
     public Builder upgradeDelay(Duration upgradeDelay) {
       this.upgradeDelay = upgradeDelay;
+      return this;
+    }
+
+    /**
+     * Sets whether a follower starts an election when the leader has been silent for longer than is
+     * usual among these members, which is at least 300 ms. Otherwise only the election timeout
+     * replaces a frozen leader. The default is true, unless the election timeout is above its own
+     * default.
+     *
+     * <p>The members adapt their timeout to the round trip and to the leader's recent pauses, and
+     * wait for at least three heartbeats. After a pause that is shorter than the election timeout,
+     * they tolerate pauses of that length for several minutes. In a series of such pauses, usually
+     * only the first causes an election.
+     *
+     * <p>The following holds with either value:
+     *
+     * <ul>
+     *   <li>The members conclude that the leader's process has ended if its connections close and
+     *       its port refuses new ones. They draw the same conclusion if a proxy in front of the
+     *       leader goes down while they can still reach each other.
+     *   <li>A member starts an election after a random silence of one to two election timeouts. It
+     *       waits longer if it is far behind, slow or badly connected, or after a failed election.
+     *       The election takes three round trips and three disk syncs.
+     *   <li>The leader stays the leader if a link breaks and it still has links with a quorum, or
+     *       if all connections are reset. If a link is silent for half of the election timeout,
+     *       other members relay the messages. Relaying is slower, so repair the link.
+     * </ul>
+     */
+    public Builder suspectSilence(boolean isSuspected) {
+      this.suspectSilence = Optional.of(isSuspected);
+      return this;
+    }
+
+    /**
+     * Has the cluster {@linkplain PaxosNode#erase erase} by itself so long after a command, so that
+     * deleted data stays in the files of a running member for at most this time and that of the
+     * erasure. Zero, the default, turns it off. The leader's value counts, so give it to every
+     * member. Each erasure writes two snapshots; a cluster without commands does nothing.
+     *
+     * @throws IllegalArgumentException if the time is negative, or below a second but not zero
+     */
+    public Builder eraseAfter(Duration time) {
+      this.eraseAfter = checkedEraseAfter(time);
       return this;
     }
 
@@ -482,7 +733,9 @@ public record PaxosConfig(
           transferBytesPerSecond,
           leaseDuration,
           clockDrift,
-          upgradeDelay);
+          upgradeDelay,
+          suspectSilence,
+          eraseAfter);
     }
   }
 }

@@ -175,15 +175,15 @@ public interface PaxosNode<C, R> extends AutoCloseable {
    *
    * <p>The future completes when a quorum of the new configuration has all chosen decrees, so that
    * removed members may be shut down. It does not wait for learners. New voters first catch up,
-   * which takes as long as sending them a snapshot; {@link #status} shows the progress. The cluster
-   * stays available, except for about two round trips when the voters change.
+   * which takes as long as sending them a snapshot; {@link #details} shows the progress. The
+   * cluster stays available, except for about two round trips when the voters change.
    *
    * <p>The future fails with a {@link RejectedException} if nothing was changed: because too few
    * voters of the new configuration answer and have caught up, because this node has reached no
    * quorum of the present voters for three election timeouts, because another change came first, or
    * because this node is not a member. It fails with an {@link OutcomeUnknownException} if this
    * node closes, or cannot tell whether the members will change, for instance because no leader has
-   * answered for 60 election timeouts; in this case, check {@link #status} before you repeat the
+   * answered for 60 election timeouts; in this case, check {@link #details} before you repeat the
    * request. While a change waits for a new member, a later change can supersede it.
    *
    * @param change edits the current members
@@ -281,17 +281,14 @@ public interface PaxosNode<C, R> extends AutoCloseable {
   /** Returns the name of this node's group on its host; empty if the node has no host. */
   Optional<String> group();
 
-  /** Returns the current status of the node. Never blocks. */
-  NodeStatus status();
-
-  /** Returns the status together with the lag, the warnings and the cluster id. Never blocks. */
+  /** Returns the present state of the node, with its health and its warnings. Never blocks. */
   NodeDetails details();
 
   /**
    * Returns a future that completes as soon as this node is {@linkplain NodeHealth ready}: it knows
    * a leader and has caught up, so that it answers proposals and reads. In a new cluster, that
    * takes until all first members have been started, and it has had its first upgrade. The future
-   * has no timeout; while it is incomplete, {@link NodeStatus#health} says why. It fails with a
+   * has no timeout; while it is incomplete, {@link NodeDetails#health} says why. It fails with a
    * {@link RejectedException} if the node stops first.
    */
   CompletableFuture<Void> whenReady();
@@ -346,7 +343,7 @@ public interface PaxosNode<C, R> extends AutoCloseable {
    *
    * <p>With {@code status.listen}, the node serves its status until {@link #close} or {@link
    * #awaitStop} returns, which needs paxos-operations. It leaves that to you if you have called
-   * {@code OperationsSettings.from(settings)} before. A server that you start later on the same
+   * {@code OperationsOptions.from(settings)} before. A server that you start later on the same
    * address takes over the port. A node opens no client port.
    *
    * @param <C> the command type
@@ -443,48 +440,11 @@ public interface PaxosNode<C, R> extends AutoCloseable {
     Builder<C, R> config(PaxosConfig config);
 
     /**
-     * Sets whether a follower starts an election when the leader has been silent for longer than is
-     * usual among these members, which is at least 300 ms. Otherwise only the election timeout
-     * replaces a frozen leader. The default is true, unless the election timeout is above its own
-     * default.
-     *
-     * <p>The members adapt their timeout to the round trip and to the leader's recent pauses, and
-     * wait for at least three heartbeats. After a pause that is shorter than the election timeout,
-     * they tolerate pauses of that length for several minutes. In a series of such pauses, usually
-     * only the first causes an election.
-     *
-     * <p>The following holds with either value:
-     *
-     * <ul>
-     *   <li>The members conclude that the leader's process has ended if its connections close and
-     *       its port refuses new ones. They draw the same conclusion if a proxy in front of the
-     *       leader goes down while they can still reach each other.
-     *   <li>A member starts an election after a random silence of one to two election timeouts. It
-     *       waits longer if it is far behind, slow or badly connected, or after a failed election.
-     *       The election takes three round trips and three disk syncs.
-     *   <li>The leader stays the leader if a link breaks and it still has links with a quorum, or
-     *       if all connections are reset. If a link is silent for half of the election timeout,
-     *       other members relay the messages. Relaying is slower, so repair the link.
-     * </ul>
-     */
-    Builder<C, R> suspectSilence(boolean isSuspected);
-
-    /**
-     * Has the cluster {@linkplain PaxosNode#erase erase} by itself so long after a command, so that
-     * deleted data stays in the files of a running member for at most this time and that of the
-     * erasure. Zero, the default, turns it off. The leader's value counts, so give it to every
-     * member. Each erasure writes two snapshots; a cluster without commands does nothing.
-     *
-     * @throws IllegalArgumentException if the time is negative, or below a second but not zero
-     */
-    Builder<C, R> eraseAfter(Duration time);
-
-    /**
      * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
-     * join-as}, {@code existing}, {@code bootstrap}, {@code development}, {@code suspect-silence},
-     * {@code erase-after}, {@code query-threads}, {@code slow-request-threshold}, {@code tables.*},
-     * {@code fail-calls} and {@code skip-commands}, and {@linkplain PaxosConfig#with those of the
-     * configuration}. What they leave out stays as it is.
+     * join-as}, {@code existing}, {@code bootstrap}, {@code development}, {@code query-threads},
+     * {@code slow-request-threshold}, {@code tables.*}, {@code fail-calls} and {@code
+     * skip-commands}, and {@linkplain PaxosConfig#with those of the configuration}. What they leave
+     * out stays as it is.
      *
      * @throws IllegalArgumentException if a value is invalid
      */

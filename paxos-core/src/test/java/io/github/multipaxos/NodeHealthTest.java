@@ -9,6 +9,8 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.ConnectionProblem.Kind;
 import io.github.multipaxos.spi.Traffic;
@@ -35,8 +37,8 @@ class NodeHealthTest {
   void findsNothingWrongWithANodeThatFollowsALeader() {
     NodeStatus status = new Sample().status();
 
-    assertThat(status.health()).isEqualTo(new NodeHealth(true, true, List.of()));
-    assertThat(status.spareVoters()).isEqualTo(1);
+    assertThat(Details.of(status).health()).isEqualTo(new NodeHealth(true, true, List.of()));
+    assertThat(Details.of(status).spareVoters()).isEqualTo(1);
   }
 
   @Test
@@ -45,7 +47,7 @@ class NodeHealthTest {
     sample.leader = Optional.empty();
     sample.connected = Set.of();
 
-    NodeHealth health = sample.status().health();
+    NodeHealth health = Details.of(sample.status()).health();
 
     assertThat(health.isLive()).isTrue(); // a restart of this node would not help
     assertThat(health.isReady()).isFalse();
@@ -54,7 +56,7 @@ class NodeHealthTest {
             "no quorum: 2 of 3 unreachable. Start node 2 (host-2:7001) and node 3 (host-3:7001), or"
                 + " restore the connection"
                 + RECOVER);
-    assertThat(sample.status().spareVoters()).isEqualTo(-1);
+    assertThat(Details.of(sample.status()).spareVoters()).isEqualTo(-1);
   }
 
   /** It steps down an election timeout later. */
@@ -65,7 +67,7 @@ class NodeHealthTest {
     sample.leader = Optional.of(MEMBERS.get(0));
     sample.connected = Set.of();
 
-    NodeHealth health = sample.status().health();
+    NodeHealth health = Details.of(sample.status()).health();
 
     assertThat(health.isReady()).isFalse();
     assertThat(health.reasons())
@@ -80,7 +82,7 @@ class NodeHealthTest {
     Sample sample = new Sample();
     sample.connected = Set.of();
 
-    NodeHealth health = sample.status().health();
+    NodeHealth health = Details.of(sample.status()).health();
 
     assertThat(health.isReady()).isTrue();
     assertThat(health.reasons()).containsExactly("nodes 2 and 3 are unreachable from this node");
@@ -96,7 +98,7 @@ class NodeHealthTest {
             NodeId.of(2), new ConnectionProblem(Kind.REFUSED_BY_PEER, "other cluster"),
             NodeId.of(3), new ConnectionProblem(Kind.UNREACHABLE, "no route to host"));
 
-    assertThat(sample.status().health().reasons())
+    assertThat(Details.of(sample.status()).health().reasons())
         .containsExactly(
             "no quorum: 2 of 3 unreachable. Start node 3 (host-3:7001), or restore the connection"
                 + RECOVER,
@@ -105,7 +107,7 @@ class NodeHealthTest {
         Map.of(
             NodeId.of(2), new ConnectionProblem(Kind.REFUSED, "its certificate has expired"),
             NodeId.of(3), new ConnectionProblem(Kind.REFUSED_BY_PEER, "other cluster"));
-    assertThat(sample.status().health().reasons())
+    assertThat(Details.of(sample.status()).health().reasons())
         .containsExactly(
             "no quorum: 2 of 3 unreachable" + RECOVER,
             "this node refuses node 2 (host-2:7001): its certificate has expired",
@@ -117,12 +119,12 @@ class NodeHealthTest {
     Sample sample = new Sample();
     sample.connected = Set.of(NodeId.of(2));
 
-    NodeHealth health = sample.status().health();
+    NodeHealth health = Details.of(sample.status()).health();
 
     assertThat(health.isReady()).isTrue();
     assertThat(health.reasons())
         .containsExactly("node 3 is unreachable; the cluster stops if one more voter fails");
-    assertThat(sample.status().spareVoters()).isZero();
+    assertThat(Details.of(sample.status()).spareVoters()).isZero();
   }
 
   @Test
@@ -131,7 +133,7 @@ class NodeHealthTest {
     sample.connected = Set.of(NodeId.of(2));
     NodeWarning silent = NodeWarning.of(NodeWarning.SILENT_PEER, "silent").about(NodeId.of(3));
 
-    NodeHealth health = NodeDetails.of(sample.status()).withWarnings(List.of(silent)).health();
+    NodeHealth health = Details.of(sample.status()).withWarnings(List.of(silent)).health();
 
     assertThat(health.isReady()).isTrue();
     assertThat(health.reasons())
@@ -146,7 +148,7 @@ class NodeHealthTest {
     sample.connected = Set.of();
     sample.awaited = Set.of(NodeId.of(2), NodeId.of(3));
 
-    assertThat(sample.status().health().reasons())
+    assertThat(Details.of(sample.status()).health().reasons())
         .singleElement()
         .asString()
         .startsWith("waiting for nodes 2 and 3 to confirm this data directory");
@@ -158,7 +160,7 @@ class NodeHealthTest {
     sample.knownSlot = 20_007;
     sample.transfer = Optional.of(new SnapshotTransfer(20_000, 40, 100));
 
-    NodeHealth health = sample.status().health();
+    NodeHealth health = Details.of(sample.status()).health();
 
     assertThat(health.isReady()).isFalse();
     assertThat(health.reasons())
@@ -172,9 +174,10 @@ class NodeHealthTest {
     Sample failed = new Sample();
     failed.failure = Optional.of("cannot write to /data/7.log: I/O error");
 
-    assertThat(blocked.status().health().isLive()).isFalse();
-    assertThat(blocked.status().health().reasons().get(0)).startsWith("no events processed for 34");
-    assertThat(failed.status().health())
+    assertThat(Details.of(blocked.status()).health().isLive()).isFalse();
+    assertThat(Details.of(blocked.status()).health().reasons().get(0))
+        .startsWith("no events processed for 34");
+    assertThat(Details.of(failed.status()).health())
         .isEqualTo(
             new NodeHealth(
                 false,
@@ -187,18 +190,20 @@ class NodeHealthTest {
     Sample sample = new Sample();
     sample.leader = Optional.empty();
     sample.members = ClusterConfiguration.first(MEMBERS.subList(1, 3));
-    assertThat(sample.status().health().reasons().get(0))
+    assertThat(Details.of(sample.status()).health().reasons().get(0))
         .startsWith("this node is not a member: it was removed from the cluster. Stop it");
 
     sample.members = ClusterConfiguration.UNKNOWN;
-    assertThat(sample.status().health().reasons().get(0)).contains("yet: add it on a member");
+    assertThat(Details.of(sample.status()).health().reasons().get(0))
+        .contains("yet: add it on a member");
 
     sample.transfer = Optional.of(new SnapshotTransfer(20_000, 40, 100));
-    assertThat(sample.status().health().reasons().get(0)).contains("must catch up");
+    assertThat(Details.of(sample.status()).health().reasons().get(0)).contains("must catch up");
     sample.transfer = Optional.empty();
 
     sample.connected = Set.of();
-    assertThat(sample.status().health().reasons().get(0)).contains("cannot reach node 2 (host-2");
+    assertThat(Details.of(sample.status()).health().reasons().get(0))
+        .contains("cannot reach node 2 (host-2");
   }
 
   /** The status of node 1 of three, which follows node 2. */

@@ -16,7 +16,7 @@ public class StoredBank {
     try {
       for (int i = 0; i < 3; i++) all.add(start(address, i, 3, "bank", root.resolve("host-" + i)));
       for (var it : all) it.whenReady().get();
-      Check.equal("who has a snapshot", List.of(true, true, false), all.stream().map(it -> it.node().status().snapshotSlot() > 0).toList());
+      Check.equal("who has a snapshot", List.of(true, true, false), all.stream().map(it -> it.node().details().snapshotSlot() > 0).toList());
       continueFrom(root.resolve("state.txt"), all);
     } finally {
       all.forEach(Replica::close);

@@ -1,3 +1,4 @@
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.replica.Replica;
@@ -23,7 +24,7 @@ record Member(PaxosHost host, Replica<Bank.State, Bank.Request, Object> bank) {
           "id", i + 1, "cluster", cluster, "members", members, "existing", existing, "data", data.get(i),
           "segment-bytes", "256KiB", "operation-timeout", "1m", "max-reconnect", "50ms",
           "tables.store", stores.get(i), "tables.memory", "16MiB"))).start();
-      all.add(new Member(host, Replica.start(new Bank(), host.main().andThen(it -> it.wallClock(clock)))));
+      all.add(new Member(host, Replica.builder(new Bank()).node(host.main().andThen(it -> it.wallClock(clock))).start()));
     }
     for (Member it : all) it.bank().whenReady().get();
   }
@@ -46,7 +47,7 @@ record Member(PaxosHost host, Replica<Bank.State, Bank.Request, Object> bank) {
   /** Returns the result or the refusal. A later release may reword its own messages, so those count by their code. */
   String send(String key, Command<Bank, ?> command) throws Exception {
     try {
-      return "returned " + bank.client().call(key, Duration.ofDays(30), command).get();
+      return "returned " + bank.client().call(command, CallOptions.defaults().withKey(key, Duration.ofDays(30))).get();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof io.github.multipaxos.OutcomeUnknownException it && it.code().equals("KEY_USED")) return it.code();
       if (!(e.getCause() instanceof RefusedException it)) throw e;

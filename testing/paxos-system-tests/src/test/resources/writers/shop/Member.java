@@ -1,3 +1,4 @@
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.replica.Replica;
@@ -28,7 +29,7 @@ record Member(PaxosHost host, Replica<Shop.State, Shop.Request, Object> shop) {
           "id", id, "cluster", cluster, "members", members, "existing", release > 2, "data", root.resolve(cluster + "-" + id),
           "segment-bytes", "256KiB", "operation-timeout", "1m", "max-reconnect", "50ms")).or(Settings.of(Map.of(
           "tables.store", store.replace("log", "heap"), "tables.memory", "16MiB", "snapshot-bytes", store.equals("log") ? "0" : "256MiB")))).start();
-      all.add(new Member(host, Replica.start(new Shop(release), host.main().andThen(it -> it.wallClock(clock)))));
+      all.add(new Member(host, Replica.builder(new Shop(release)).node(host.main().andThen(it -> it.wallClock(clock))).start()));
     }
     for (Member it : all) it.shop().whenReady().get();
   }
@@ -63,7 +64,7 @@ record Member(PaxosHost host, Replica<Shop.State, Shop.Request, Object> shop) {
   /** Waits for the snapshot that a member takes by itself when the migration of this version has finished. */
   void awaitSnapshot(int version) throws InterruptedException {
     while (shop.node().details().statistics().migrations().stream().noneMatch(it -> it.version() == version
-        && it.finishedSlot() > 0 && it.finishedSlot() <= shop.node().status().snapshotSlot())) Thread.sleep(20);
+        && it.finishedSlot() > 0 && it.finishedSlot() <= shop.node().details().snapshotSlot())) Thread.sleep(20);
   }
 
   /** Sends the commands of a round with their keys. If one ran again, it would end differently or change the state. */
@@ -85,7 +86,7 @@ record Member(PaxosHost host, Replica<Shop.State, Shop.Request, Object> shop) {
   static String send(Replica<Shop.State, Shop.Request, Object> shop, String key, Command<Shop, ?> command) throws Exception {
     for (int left = 10; ; left--) {
       try {
-        return "returned " + shop.client().call(key, Duration.ofDays(30), command).get();
+        return "returned " + shop.client().call(command, CallOptions.defaults().withKey(key, Duration.ofDays(30))).get();
       } catch (ExecutionException e) {
         if (e.getCause() instanceof RefusedException it) return "refused " + it.code();
         if (left == 0) throw e;

@@ -19,7 +19,7 @@ public class WriteShop {
 
     deploy(root, 2); // This migration meets an empty state, which the cell paxos:empty records.
     List<String> outcomes = new ArrayList<>(ALL.get(0).sendRound("a"));
-    Check.equal("the level", 13, ALL.get(0).shop().node().status().members().versions().level());
+    Check.equal("the level", 13, ALL.get(0).shop().node().details().members().versions().level());
     for (int article = 1; article <= 9; article++) { // The migration will wait at the articles 4 and 7.
       ALL.get(0).run(new Shop.SetPrice(article, article == 4 || article == 7 ? -1 : 125 * article));
       ALL.get(1).run(new Shop.Register("bob-" + article, "bob@" + article % 2 + ".example"));
@@ -50,7 +50,7 @@ public class WriteShop {
 
     List<String> state = onDisk.lines();
     for (Member it : ALL) Check.equal("the state", state, it.lines());
-    Check.equal("the snapshot of host 3", 0L, ALL.get(2).shop().node().status().snapshotSlot());
+    Check.equal("the snapshot of host 3", 0L, ALL.get(2).shop().node().details().snapshotSlot());
     Files.write(root.resolve("state.txt"), state);
     Files.write(root.resolve("outcomes.txt"), outcomes);
     Thread.sleep(15_000); // The members store a hash on which they agree.

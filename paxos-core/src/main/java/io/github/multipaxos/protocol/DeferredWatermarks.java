@@ -1,6 +1,5 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Chosen;
@@ -10,6 +9,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.StorageTask;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Promise;
 import io.github.multipaxos.message.Message.Vow;
@@ -8,6 +7,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.proposer.Leadership;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.protocol.step.StorageTask;
 import java.util.Optional;

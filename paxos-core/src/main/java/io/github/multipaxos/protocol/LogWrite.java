@@ -1,9 +1,9 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.StorageTask;
 import io.github.multipaxos.record.LogRecord;

@@ -3,8 +3,8 @@ package io.github.multipaxos.register;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeListener;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
@@ -174,8 +174,8 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
   }
 
   /** Returns the current status of the node. Never blocks. */
-  public NodeStatus status() {
-    return node.status();
+  public NodeDetails details() {
+    return node.details();
   }
 
   /** Closes the node; see {@link PaxosNode#close}. */

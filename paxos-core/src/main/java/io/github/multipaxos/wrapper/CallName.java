@@ -1,6 +1,5 @@
 package io.github.multipaxos.wrapper;
 
-import io.github.multipaxos.node.base.CommandName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

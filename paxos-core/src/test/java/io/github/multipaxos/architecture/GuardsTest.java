@@ -20,7 +20,7 @@ class GuardsTest {
 
   @Test
   void replicatedStateHasNoFieldOfAGuard() {
-    assertThat(typesOfFields("node.state.ReplicatedState"))
+    assertThat(typesOfFields("node.replicated.ReplicatedState"))
         .as(ADVICE)
         .containsExactlyInAnyOrder(
             "AppliedCommands",

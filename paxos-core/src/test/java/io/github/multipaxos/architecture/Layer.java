@@ -15,22 +15,20 @@ enum Layer {
   LOGGING("logging"),
   CONCURRENT("concurrent", "logging"),
   FAILURE("failure"),
-  PORT("port"),
-  TEXT("text", "failure", "logging"),
-  DEVELOPMENT_SETTINGS("text.development", "text"),
+  PARSE("text.parse", "failure"),
+  TEXT("text", "text.parse", "failure", "logging"),
+  DEVELOPMENT_SETTINGS("text.development", "text", "text.parse"),
   UNUSED_SETTINGS("text.unused", "text"),
   /** The files in snapshots. */
   FILES("files", "model", "spi"),
-  /** The times of requests, which the statistics of the API carry. */
-  TIMING("timing", "logging"),
   /** The API for applications: the root package, except for the entry class. */
-  API("", "model", "spi", "text", "files", "timing", "failure"),
+  API("", "model", "spi", "text", "text.parse", "files", "failure"),
   /** Feeds, which a state machine fills and the node drives. */
   WATCH("watch", "", "failure", "logging"),
   /** Runs the tasks of leaders. */
   TASK("task", "", "logging"),
   /** What the node knows of the library's own wrappers of state machines. */
-  WRAPPER("wrapper", "", "task"),
+  WRAPPER("wrapper", "", "task", "failure", "watch", "model"),
   /** The only layer that runs threads of the library. */
   NODE(
       "node",
@@ -48,9 +46,8 @@ enum Layer {
       "logging",
       "concurrent",
       "files",
-      "timing",
       ""),
-  /** The entry class, the only class of the root package that uses the node layer. */
+  /** The entry interface and its implementation, which start the node layer. */
   DOOR(
       "PaxosNode",
       "model",
@@ -59,6 +56,7 @@ enum Layer {
       "node",
       "session",
       "text",
+      "text.parse",
       "text.development",
       "text.unused",
       "watch",
@@ -71,11 +69,7 @@ enum Layer {
    * A decorator of the state machine. The node layer does not use it, and it does not use the node
    * layer.
    */
-  SESSION("session", "model", "", "text", "logging", "retry", "wrapper", "failure"),
-  /**
-   * The clients of sessions, with the clock and the timer that the replicated sessions do not have.
-   */
-  SESSION_CLIENT("session.client", "model", "", "PaxosNode", "session", "retry");
+  SESSION("session", "model", "", "text", "logging", "retry", "wrapper", "failure");
 
   private final String name;
   private final List<String> visible;
@@ -88,7 +82,8 @@ enum Layer {
   /** Returns the layer of a class, if the class is below the given root package and in a layer. */
   static Optional<Layer> of(JavaClass type, String root) {
     String outermost = type.getName().replaceFirst("\\$.*", "");
-    if (outermost.equals(root + "." + DOOR.name)) {
+    if (outermost.equals(root + "." + DOOR.name)
+        || MainClasses.isWithin(type, root, "node.handle")) {
       return Optional.of(DOOR);
     }
     for (Layer layer : List.of(PROTOCOL, NODE)) { // the layers that have subpackages
@@ -113,12 +108,7 @@ enum Layer {
   boolean sees(String outside) {
     return outside.startsWith("java.")
         || outside.startsWith("org.jspecify.")
-        || (this == NODE
-                || this == TEXT
-                || this == LOGGING
-                || this == TASK
-                || this == CONCURRENT
-                || this == TIMING)
+        || (this == NODE || this == TEXT || this == LOGGING || this == TASK || this == CONCURRENT)
             && outside.startsWith("org.slf4j.")
         || this == NODE && outside.startsWith("jdk.jfr.");
   }

@@ -1,10 +1,10 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.util.ArrayList;

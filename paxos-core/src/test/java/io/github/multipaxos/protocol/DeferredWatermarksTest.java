@@ -2,7 +2,6 @@ package io.github.multipaxos.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
@@ -16,6 +15,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

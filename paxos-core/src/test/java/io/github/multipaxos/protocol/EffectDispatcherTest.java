@@ -8,7 +8,6 @@ import static io.github.multipaxos.protocol.Samples.batch;
 import static io.github.multipaxos.protocol.Samples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
@@ -23,6 +22,7 @@ import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Effects.ReadBack;
 import io.github.multipaxos.protocol.step.Effects.VoteRead;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.StorageTask;
 import io.github.multipaxos.record.LogRecord;

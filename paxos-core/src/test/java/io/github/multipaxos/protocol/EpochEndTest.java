@@ -9,7 +9,6 @@ import static io.github.multipaxos.protocol.Samples.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Decrees;
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
@@ -21,6 +20,7 @@ import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.protocol.slots.RecoveredState;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Event;
 import java.util.List;
 import java.util.Map;

@@ -11,12 +11,12 @@ import static io.github.multipaxos.protocol.Samples.voted;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.message.Message.Promise;
 import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.record.LogRecord;
 import java.util.List;

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.github.multipaxos.message.Decrees;
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
@@ -27,6 +26,7 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.StorageTask;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;

@@ -4,7 +4,6 @@ import static io.github.multipaxos.protocol.Samples.ballot;
 import static io.github.multipaxos.protocol.Samples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
@@ -16,6 +15,7 @@ import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Notice;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,6 @@ import static io.github.multipaxos.protocol.Samples.command;
 import static io.github.multipaxos.protocol.Samples.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.PreVoteRequest;
@@ -20,6 +19,7 @@ import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.record.LogRecord;
 import java.util.List;

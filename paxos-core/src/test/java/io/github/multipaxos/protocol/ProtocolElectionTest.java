@@ -12,7 +12,6 @@ import static io.github.multipaxos.protocol.Samples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Chosen;
@@ -25,6 +24,7 @@ import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Notice;

@@ -5,7 +5,6 @@ import static io.github.multipaxos.protocol.Samples.ballot;
 import static io.github.multipaxos.protocol.Samples.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
@@ -22,6 +21,7 @@ import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.record.LogRecord;
 import java.util.ArrayList;

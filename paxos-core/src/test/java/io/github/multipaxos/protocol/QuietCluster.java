@@ -1,13 +1,13 @@
 package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.message.Decrees;
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import io.github.multipaxos.protocol.step.UpgradeTerms;
 import java.util.ArrayDeque;

@@ -6,7 +6,6 @@ import static io.github.multipaxos.protocol.Samples.config;
 import static io.github.multipaxos.protocol.Samples.decree;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Prepare;
@@ -20,6 +19,7 @@ import io.github.multipaxos.protocol.proposer.Proposer;
 import io.github.multipaxos.protocol.slots.Acceptor;
 import io.github.multipaxos.protocol.step.Clock;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import io.github.multipaxos.record.LogRecord;

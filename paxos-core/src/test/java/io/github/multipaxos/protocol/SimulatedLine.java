@@ -4,7 +4,6 @@ import static io.github.multipaxos.protocol.Samples.NODE_1;
 import static io.github.multipaxos.protocol.Samples.NODE_2;
 
 import io.github.multipaxos.message.Decrees;
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SnapshotPart;
@@ -14,6 +13,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.LeaseTerms;
 import io.github.multipaxos.protocol.step.ProtocolConfig;

@@ -1,6 +1,5 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.PreVoteRequest;
@@ -15,6 +14,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.Outcome;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
-import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.operations.Total;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
@@ -176,7 +175,7 @@ class EncryptedEndpointTest {
                 "TLS_KEY_STORE_PASSWORD", "hunter2\n",
                 "TLS_CA_CERT_FILE", directory.resolve("node.ca")));
     node.close();
-    node = OperationsServer.start(cluster.node(1), OperationsSettings.from(settings).orElseThrow());
+    node = OperationsServer.start(cluster.node(1), OperationsOptions.from(settings).orElseThrow());
 
     assertThat(ask(issue("operator", authority), "members")).as(terminal.err()).isZero();
   }

@@ -3,6 +3,7 @@ package io.github.multipaxos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
@@ -11,7 +12,6 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.operations.HostHealth;
 import io.github.multipaxos.operations.HostMetrics;
 import io.github.multipaxos.operations.HostOperations;
 import io.github.multipaxos.operations.OperationsOptions;
@@ -28,6 +28,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class HostedGroupsTest {
         keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     HostMetrics metrics = keep(HostMetrics.bind(host, registry));
-    HostHealth health = HostHealth.of(host);
+    Supplier<NodeHealth> health = HostOperations.health(host);
     Coordination main = keep(Coordination.start(host.main()));
     Coordination other = keep(Coordination.start(host.group("other")));
     ClientServer clients =
@@ -69,7 +70,7 @@ class HostedGroupsTest {
                 .add(other.endpoint().orElseThrow(), Authorizer.allowingAll())
                 .port(0)
                 .start());
-    await().atMost(MAX_WAIT).until(() -> health.health().isReady());
+    await().atMost(MAX_WAIT).until(() -> health.get().isReady());
     String servers = "--servers=127.0.0.1:" + clients.port();
 
     assertThat(terminal.run("config", "put", "k", "v", servers, "--timeout=1m", "--group=other"))
@@ -104,7 +105,7 @@ class HostedGroupsTest {
 
     host.close();
     metrics.close();
-    assertThat(health.health().isLive()).isFalse();
+    assertThat(health.get().isLive()).isFalse();
     assertThat(registry.getMeters()).isEmpty();
   }
 
@@ -115,7 +116,7 @@ class HostedGroupsTest {
     OperationsServer page =
         keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
     keep(Coordination.start(host.main()));
-    await().atMost(MAX_WAIT).until(() -> HostHealth.of(host).health().isReady());
+    await().atMost(MAX_WAIT).until(() -> HostOperations.health(host).get().isReady());
     keep(Coordination.start(keep(builder(2).joinsAs(2, address(2)).start()).main()));
     try (PaxosHost third = builder(3).joinsAs(3, address(3)).start()) {
       keep(Coordination.start(third.main()));
@@ -181,7 +182,7 @@ class HostedGroupsTest {
         keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
     try (PaxosHost third = builder(3).self(3).members(members.toString()).start()) {
       keep(Coordination.start(third.main()));
-      await().atMost(MAX_WAIT).until(() -> HostHealth.of(third).health().isReady());
+      await().atMost(MAX_WAIT).until(() -> HostOperations.health(third).get().isReady());
     }
     await()
         .atMost(MAX_WAIT)
@@ -205,14 +206,14 @@ class HostedGroupsTest {
     keep(Coordination.start(host.main()));
     OperationsServer page =
         keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
-    await().atMost(MAX_WAIT).until(() -> HostHealth.of(host).health().isReady());
+    await().atMost(MAX_WAIT).until(() -> HostOperations.health(host).get().isReady());
     try (PaxosHost second = builder(2).joinsAs(2, address(2)).start()) {
       keep(Coordination.start(second.main()));
       assertThat(terminal.ask(page, "members", "add", 2, address(2))).as(terminal.err()).isZero();
     }
     PaxosHost moved = keep(builder(2).joinsAs(2, address(3)).start());
     keep(Coordination.start(moved.main()));
-    await().atMost(MAX_WAIT).until(() -> HostHealth.of(moved).health().isReady());
+    await().atMost(MAX_WAIT).until(() -> HostOperations.health(moved).get().isReady());
 
     assertThat(terminal.ask(page, "members", "add", 2, address(3))).as(terminal.err()).isZero();
   }
@@ -223,7 +224,7 @@ class HostedGroupsTest {
     keep(Coordination.start(host.main()));
     OperationsServer page =
         keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
-    await().atMost(MAX_WAIT).until(() -> HostHealth.of(host).health().isReady());
+    await().atMost(MAX_WAIT).until(() -> HostOperations.health(host).get().isReady());
 
     assertThat(terminal.ask(page, "members", "learner", 2, address(2))).as(terminal.err()).isZero();
   }

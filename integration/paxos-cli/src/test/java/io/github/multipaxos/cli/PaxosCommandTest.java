@@ -120,7 +120,7 @@ class PaxosCommandTest {
   void rejectsAChangeWithoutAQuorum() {
     cluster.kill(2);
     cluster.kill(3);
-    await().atMost(MAX_WAIT).until(() -> cluster.node(1).status().leader().isEmpty());
+    await().atMost(MAX_WAIT).until(() -> cluster.node(1).details().leader().isEmpty());
 
     assertThat(terminal.ask(node, "members", "remove", 3)).isEqualTo(75);
 
@@ -223,7 +223,7 @@ class PaxosCommandTest {
     assertThat(terminal.ask(node, "snapshot", "--json")).isZero();
 
     assertThat(terminal.out()).startsWith("{\"message\":\"took a snapshot of slot ");
-    assertThat(cluster.node(1).status().snapshotSlot()).isPositive();
+    assertThat(cluster.node(1).details().snapshotSlot()).isPositive();
   }
 
   @Test

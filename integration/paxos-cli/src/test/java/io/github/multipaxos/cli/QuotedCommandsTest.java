@@ -3,7 +3,7 @@ package io.github.multipaxos.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.operations.MembershipWords;
+import io.github.multipaxos.operations.text.MembershipWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

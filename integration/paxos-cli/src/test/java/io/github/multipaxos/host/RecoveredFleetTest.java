@@ -30,7 +30,7 @@ class RecoveredFleetTest {
       old.plus(3, "main", 5);
       old.pass(Duration.ofSeconds(5));
       old.join(old.node(3, "main").backup(root.resolve("main.backup")));
-      predecessor = old.node(3, "main").status().members().clusterId();
+      predecessor = old.node(3, "main").details().members().clusterId();
       old.stop(1, 2, 3);
       old.lose(1, "");
       old.lose(2, "");
@@ -80,10 +80,10 @@ class RecoveredFleetTest {
     fleet.startAll().complete();
     fleet.lose(1, "");
     fleet.startAll();
-    fleet.until(() -> fleet.node(1, "main").status().members().clusterId() == predecessor);
-    NodeId withdrawn = fleet.node(1, "main").status().identity().node();
+    fleet.until(() -> fleet.node(1, "main").details().members().clusterId() == predecessor);
+    NodeId withdrawn = fleet.node(1, "main").details().identity().node();
     fleet.crash(1);
-    fleet.until(() -> !fleet.node(3, "main").status().members().members().containsKey(withdrawn));
+    fleet.until(() -> !fleet.node(3, "main").details().members().members().containsKey(withdrawn));
 
     fleet.startAll().complete();
 

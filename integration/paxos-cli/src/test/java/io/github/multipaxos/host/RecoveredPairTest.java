@@ -55,8 +55,8 @@ class RecoveredPairTest {
   }
 
   private String failureOf(int id) {
-    hosts.until(() -> hosts.node(id, "main").status().failure().isPresent());
-    return hosts.node(id, "main").status().failure().orElseThrow();
+    hosts.until(() -> hosts.node(id, "main").details().failure().isPresent());
+    return hosts.node(id, "main").details().failure().orElseThrow();
   }
 
   @Test

@@ -85,7 +85,7 @@ class RecoveredSlotsTest {
     for (int sequence = 1; sequence <= 20; sequence++) { // The tokens run ahead of the clock.
       lostToken = draw(first, lostSession, sequence, Integer.MAX_VALUE);
     }
-    lostSlot = first.status().appliedSlot();
+    lostSlot = first.details().appliedSlot();
     hosts.lose(1, "");
     hosts.lose(2, "");
     Operator.paxos(hosts, 0, RECOVER);
@@ -133,7 +133,7 @@ class RecoveredSlotsTest {
     assertThat(draw(node, keptSession, 1, 1)).isEqualTo(keptToken);
     assertThat(open(node)).isGreaterThan(lostSession);
     assertThat(draw(node, keptSession, 2, 1)).isGreaterThan(lostToken);
-    assertThat(node.status().snapshotSlot()).as("a leader's token").isGreaterThan(lostSlot);
+    assertThat(node.details().snapshotSlot()).as("a leader's token").isGreaterThan(lostSlot);
   }
 
   @Test
@@ -141,7 +141,7 @@ class RecoveredSlotsTest {
     var node = startSurvivor();
     SessionId session = open(node);
     long token = draw(node, session, 1, 1);
-    long jumped = node.status().snapshotSlot();
+    long jumped = node.details().snapshotSlot();
     hosts.crash(3);
 
     hosts.join(startSurvivor().whenReady());
@@ -149,7 +149,7 @@ class RecoveredSlotsTest {
     hosts.change(3, it -> it.add(4, hosts.address(4)));
 
     assertThat(draw(added, session, 1, 1)).isEqualTo(token);
-    assertThat(added.status().snapshotSlot()).isEqualTo(jumped);
+    assertThat(added.details().snapshotSlot()).isEqualTo(jumped);
   }
 
   @Test

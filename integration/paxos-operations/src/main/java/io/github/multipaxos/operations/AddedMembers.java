@@ -1,11 +1,11 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.operations.MembershipWords.Addition;
+import io.github.multipaxos.operations.text.MembershipWords.Addition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import java.util.function.ToIntFunction;
  * @param hostOf gives the other id by which the operator may name a member
  */
 record AddedMembers(
-    List<Addition> additions, Supplier<List<NodeStatus>> groups, ToIntFunction<NodeId> hostOf) {
+    List<Addition> additions, Supplier<List<NodeDetails>> groups, ToIntFunction<NodeId> hostOf) {
 
   /** A member that has just started needs a moment to connect, and on a host to take its id. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -51,7 +51,7 @@ record AddedMembers(
         .thenCompose(left -> whenPresent(change, left));
   }
 
-  private Optional<String> problemIn(NodeStatus group) {
+  private Optional<String> problemIn(NodeDetails group) {
     for (var listed : group.members().members().entrySet()) {
       NodeId id = listed.getKey();
       ConfiguredMember member = listed.getValue();

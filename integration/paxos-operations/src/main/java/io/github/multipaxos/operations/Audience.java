@@ -59,7 +59,7 @@ enum Audience {
     }
     Map<String, String> shown = new HashMap<>();
     details.warnings().forEach(it -> shown.put(it.message(), messageOf(it)));
-    String failure = details.status().failure().orElse(null);
+    String failure = details.failure().orElse(null);
     return new NodeHealth(
         health.isLive(),
         health.isReady(),

@@ -75,7 +75,7 @@ final class GroupMetrics implements AutoCloseable {
   }
 
   private NodeMetrics bind(String name, PaxosNode<?, ?> node) {
-    Tags ofGroup = tagsOf(name, node.status().identity().cluster().name());
+    Tags ofGroup = tagsOf(name, node.details().identity().cluster().name());
     node.addTimings(durations);
     starts.hide(name);
     return NodeMetrics.ofGroup(node, registry, ofGroup, host::hostOf);

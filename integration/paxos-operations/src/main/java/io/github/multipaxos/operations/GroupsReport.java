@@ -2,7 +2,6 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.operations.text.TerminalText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,7 +57,7 @@ final class GroupsReport {
   }
 
   private static Map<String, Object> line(String name, NodeDetails details, Audience audience) {
-    NodeStatus status = details.status();
+    NodeDetails status = details;
     NodeHealth health = audience.healthOf(details);
     String running = !health.isLive() ? "blocked" : health.isReady() ? "ready" : "not ready";
     Map<String, Object> line =

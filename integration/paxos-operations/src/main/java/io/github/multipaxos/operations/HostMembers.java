@@ -2,10 +2,10 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.NodeDetails;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.operations.text.MembershipWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +59,7 @@ final class HostMembers {
   }
 
   private String hosts(NodeDetails details) {
-    return details.status().members().members().entrySet().stream()
+    return details.members().members().entrySet().stream()
         .map(it -> Map.entry(host.hostOf(it.getKey()), MembersText.kind(it.getValue())))
         .sorted(Map.Entry.comparingByKey())
         .map(it -> it.getKey() + " (" + it.getValue() + ")")
@@ -70,7 +70,7 @@ final class HostMembers {
     Consumer<MembershipEdit> edit = MembershipWords.parse(words);
     return new AddedMembers(
             MembershipWords.addedBy(words),
-            () -> groups.all().values().stream().map(it -> it.details().status()).toList(),
+            () -> groups.all().values().stream().map(it -> it.details()).toList(),
             host::hostOf)
         .whenPresent(() -> apply(edit, groups));
   }
@@ -80,7 +80,7 @@ final class HostMembers {
     // A new member is refused for a moment while it takes its id, which deserves no warning.
     Set<NodeId> refused =
         groups.all().values().stream()
-            .flatMap(it -> refusedMembers(it.details().status()))
+            .flatMap(it -> refusedMembers(it.details()))
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
     return host.changeMembers(edit)
@@ -88,13 +88,13 @@ final class HostMembers {
   }
 
   private String resultIn(NodeDetails group, Set<NodeId> refusedBefore) {
-    return group.status().chosenSlot() == 0
+    return group.chosenSlot() == 0
         ? "not formed yet; it takes the hosts of the other groups"
-        : "the hosts are " + hosts(group) + warnings(group.status(), refusedBefore);
+        : "the hosts are " + hosts(group) + warnings(group, refusedBefore);
   }
 
   /** A change succeeds although a host that it does not add has lost its data. */
-  private static String warnings(NodeStatus status, Set<NodeId> refusedBefore) {
+  private static String warnings(NodeDetails status, Set<NodeId> refusedBefore) {
     return refusedMembers(status)
         .filter(it -> refusedBefore.contains(it.getKey()))
         .flatMap(it -> it.getValue().describeProblem(it.getKey()).stream())
@@ -102,7 +102,7 @@ final class HostMembers {
         .collect(Collectors.joining());
   }
 
-  private static Stream<Map.Entry<NodeId, PeerStatus>> refusedMembers(NodeStatus status) {
+  private static Stream<Map.Entry<NodeId, PeerStatus>> refusedMembers(NodeDetails status) {
     Set<NodeId> joining = status.members().all(Kind.JOINING);
     return status.peers().entrySet().stream()
         .filter(it -> status.members().members().containsKey(it.getKey()))

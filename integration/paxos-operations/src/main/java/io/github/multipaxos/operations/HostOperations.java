@@ -1,8 +1,10 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
+import java.util.function.Supplier;
 
 /**
  * Starts an {@link OperationsServer} for a host and all its groups, also those that start later.
@@ -10,7 +12,7 @@ import java.io.IOException;
  * <ul>
  *   <li>{@code /groups} has a line for each group, and {@code /groups.txt} their names
  *   <li>{@code /groups/NAME/} has the page and the other paths of a node, for one group
- *   <li>{@code /live} and {@code /ready} answer with the {@link HostHealth}
+ *   <li>{@code /live} and {@code /ready} answer with the {@link #health} of the host
  *   <li>{@code /metrics} has the {@link HostMetrics}
  *   <li>the other paths of a node belong to the main group, and those that show it add a summary of
  *       all groups
@@ -33,8 +35,8 @@ public final class HostOperations {
   }
 
   /**
-   * Serves the status of a host as {@link OperationsSettings} say, until the result is run or the
-   * application starts an {@link OperationsServer} of its own on that address.
+   * Serves the status of a host as the settings {@code status.*} say, until the result is run or
+   * the application starts an {@link OperationsServer} of its own on that address.
    *
    * @return what stops the server
    * @throws IOException if the server cannot listen, or cannot read its certificates
@@ -42,5 +44,24 @@ public final class HostOperations {
    */
   public static Runnable serve(PaxosHost host, Settings settings) throws IOException {
     return ImplicitServer.serve(host, settings, options -> start(host, options));
+  }
+
+  /**
+   * Returns what tells the health of a host, whose reasons name the groups. Call it once, and keep
+   * the result.
+   *
+   * <p>The health of a host, for liveness and readiness probes. Thread-safe.
+   *
+   * <p>A host is <b>live</b> unless it or its main group has stopped, a running group is blocked,
+   * or the restore of a starting group hangs. Other stopped groups do not count, because one bad
+   * command would then restart every host.
+   *
+   * <p>A host is <b>ready</b> if its main group is, or any group if it has no main group, and each
+   * running group has been ready once. A new group beside older ones does not count: it needs all
+   * hosts, so a rolling restart that adds it must not wait for it. In a fleet, a host is also not
+   * ready until it votes in every group that the fleet has founded.
+   */
+  public static Supplier<NodeHealth> health(PaxosHost host) {
+    return new HostProbes(new PaxosHostView(host))::health;
   }
 }

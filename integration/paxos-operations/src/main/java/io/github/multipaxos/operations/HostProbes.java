@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Decides whether a host is live and ready, by the rules of {@link HostHealth}. Thread-safe. */
+/**
+ * Decides whether a host is live and ready, by the rules of {@link HostOperations#health}.
+ * Thread-safe.
+ */
 final class HostProbes implements AutoCloseable {
 
   private static final int MAX_REASONS = 10;
@@ -41,8 +44,8 @@ final class HostProbes implements AutoCloseable {
     /** In a fleet, a node gets its directory only when the other hosts have answered. */
     private synchronized void note(NodeDetails details, Obstacle obstacle) {
       if (!hasDirectory) {
-        hasDirectory = details.status().identity().incarnation() != 0;
-        wasUnconfirmed = !details.status().awaited().isEmpty();
+        hasDirectory = details.identity().incarnation() != 0;
+        wasUnconfirmed = !details.awaited().isEmpty();
       }
       wasUnfounded |= obstacle == Obstacle.UNFOUNDED;
     }
@@ -94,7 +97,7 @@ final class HostProbes implements AutoCloseable {
   }
 
   static boolean isStopped(NodeDetails details) {
-    return details.status().role() == Role.STOPPED || details.status().failure().isPresent();
+    return details.role() == Role.STOPPED || details.failure().isPresent();
   }
 
   private List<Seen> see(Audience audience) {

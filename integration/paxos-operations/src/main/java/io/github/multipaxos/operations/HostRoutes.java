@@ -6,6 +6,7 @@ import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.client.port.CallSource;
 import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.client.port.RowSource;
+import io.github.multipaxos.operations.text.MembershipWords;
 import io.github.multipaxos.operations.text.TerminalText;
 import java.io.InputStream;
 import java.nio.file.Path;

@@ -43,7 +43,7 @@ final class ImplicitServer {
   /** Serves a node or a host as the settings say, and returns what stops the server. */
   static Runnable serve(Object member, Settings settings, Opening opening) throws IOException {
     OperationsOptions options =
-        OperationsSettings.from(settings)
+        OperationsOptions.from(settings)
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
@@ -97,7 +97,7 @@ final class ImplicitServer {
       throw new IllegalArgumentException(
           key
               + " would have no effect, because the options of this server lack it; remove the"
-              + " setting, or take the options from OperationsSettings.from(settings)");
+              + " setting, or take the options from OperationsOptions.from(settings)");
     }
   }
 

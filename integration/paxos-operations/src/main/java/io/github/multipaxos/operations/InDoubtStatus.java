@@ -51,7 +51,7 @@ public final class InDoubtStatus implements AutoCloseable {
     Optional<PrometheusMetrics> own = page.ownMetrics();
     if (own.isPresent()) {
       Optional<String> cluster =
-          coordination.endpoint().map(it -> it.node().status().identity().cluster().name());
+          coordination.endpoint().map(it -> it.node().details().identity().cluster().name());
       metrics.add(own.get().addInDoubt(reader::read, cluster));
     }
     return this;

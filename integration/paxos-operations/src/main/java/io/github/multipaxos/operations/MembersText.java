@@ -2,7 +2,6 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.NodeDetails;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -25,7 +24,7 @@ final class MembersText {
 
   /** Returns a table of the members, after a line that says what a change waits for. */
   static String of(NodeDetails details) {
-    NodeStatus status = details.status();
+    NodeDetails status = details;
     StringBuilder text = new StringBuilder();
     SortedSet<NodeId> joining = status.members().all(Kind.JOINING);
     if (!joining.isEmpty()) {
@@ -55,7 +54,7 @@ final class MembersText {
   }
 
   /** Returns a cell of the first column, which is as wide as the longest id needs. */
-  static String idCell(Object id, NodeStatus status) {
+  static String idCell(Object id, NodeDetails status) {
     int width = "NODE".length();
     for (NodeId member : status.members().members().keySet()) {
       width = Math.max(width, member.toString().length());
@@ -87,7 +86,7 @@ final class MembersText {
   /** Returns why members are not connected or do not answer, as far as that is known. */
   static List<String> problems(NodeDetails details) {
     Stream<String> unconnected =
-        details.status().peers().entrySet().stream()
+        details.peers().entrySet().stream()
             .filter(entry -> !details.isSilent(entry.getKey()))
             .flatMap(entry -> entry.getValue().describeProblem(entry.getKey()).stream());
     Stream<String> warned =
@@ -95,7 +94,7 @@ final class MembersText {
     return Stream.concat(unconnected, warned).toList();
   }
 
-  private static String waiting(SortedSet<NodeId> joining, NodeStatus status) {
+  private static String waiting(SortedSet<NodeId> joining, NodeDetails status) {
     SortedSet<NodeId> absent = new TreeSet<>(joining);
     absent.removeIf(it -> status.connected().getOrDefault(it, false));
     // Released versions of "paxos members" look for the first word.

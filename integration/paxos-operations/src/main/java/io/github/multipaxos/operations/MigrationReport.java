@@ -70,7 +70,7 @@ final class MigrationReport {
   }
 
   private Line unfinished(MigrationProgress its, @Nullable MigrationProgress earlier) {
-    Versions used = details.status().members().versions();
+    Versions used = details.members().versions();
     State state = State.WAITING;
     String note;
     if (its.version() > used.commands()) {
@@ -94,7 +94,7 @@ final class MigrationReport {
     }
     Map<NodeId, Long> slots = details.snapshotSlots();
     List<NodeId> neededBy =
-        details.status().members().members().entrySet().stream()
+        details.members().members().entrySet().stream()
             .filter(it -> !it.getValue().isWitness()) // It runs no code of the application.
             .map(Map.Entry::getKey)
             .filter(it -> slots.getOrDefault(it, 0L) < its.finishedSlot())

@@ -2,7 +2,6 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeEvent;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
@@ -142,7 +141,7 @@ public final class NodeMetrics implements AutoCloseable {
 
   /** Returns the tags that name a node, as keys and values in turn. */
   static String[] tagsOf(PaxosNode<?, ?> node) {
-    Identity self = node.status().identity();
+    Identity self = node.details().identity();
     return new String[] {
       "cluster", self.cluster().name(), "node", String.valueOf(tagOf(self.node(), node))
     };
@@ -162,7 +161,7 @@ public final class NodeMetrics implements AutoCloseable {
     metrics.addSlots();
     metrics.addOperations();
     metrics.addPeers();
-    NodeStatus status = node.status();
+    NodeDetails status = node.details();
     if (status.leader().isPresent()) {
       metrics.history.startWithLeader(status.ballot());
     }
@@ -175,8 +174,8 @@ public final class NodeMetrics implements AutoCloseable {
     return tags;
   }
 
-  NodeStatus status() {
-    return node.status();
+  NodeDetails status() {
+    return node.details();
   }
 
   /** Agrees with the readiness probe, which knows more than the status does. */
@@ -236,8 +235,8 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   private void addSlots() {
-    count("paxos.slots.chosen", "the last slot chosen", () -> node.status().chosenSlot());
-    count("paxos.slots.applied", "the last slot applied", () -> node.status().appliedSlot());
+    count("paxos.slots.chosen", "the last slot chosen", () -> node.details().chosenSlot());
+    count("paxos.slots.applied", "the last slot applied", () -> node.details().appliedSlot());
     gauge(
         "paxos.slots.behind",
         "slots that are known to be chosen and not applied yet",
@@ -245,20 +244,20 @@ public final class NodeMetrics implements AutoCloseable {
     count(
         "paxos.log.damaged.records",
         "damaged or missing records found in the log",
-        () -> node.status().damagedRecords());
-    gauge("paxos.snapshot.slot", "the slot of the newest snapshot", NodeStatus::snapshotSlot);
+        () -> node.details().damagedRecords());
+    gauge("paxos.snapshot.slot", "the slot of the newest snapshot", NodeDetails::snapshotSlot);
   }
 
   private void addOperations() {
     gauge(
         "paxos.operations.pending",
         "proposals and reads of this node in flight",
-        NodeStatus::pendingOperations);
+        NodeDetails::pendingOperations);
     gauge(
         "paxos.commands.pending",
         "the size of the commands in flight",
         "bytes",
-        NodeStatus::pendingBytes);
+        NodeDetails::pendingBytes);
   }
 
   private void onEvent(NodeEvent event) {
@@ -274,7 +273,7 @@ public final class NodeMetrics implements AutoCloseable {
     }
     // While a replica replaces another on the same host, the later one has the tag.
     Map<Integer, NodeId> byTag = new HashMap<>();
-    node.status().peers().keySet().forEach(peer -> byTag.put(peerTag.applyAsInt(peer), peer));
+    node.details().peers().keySet().forEach(peer -> byTag.put(peerTag.applyAsInt(peer), peer));
     Set<NodeId> now = Set.copyOf(byTag.values());
     peers
         .entrySet()
@@ -296,12 +295,12 @@ public final class NodeMetrics implements AutoCloseable {
   private List<Meter> peerMeters(NodeId peer) {
     Tags ofPeer = tagsOf(peer);
     return List.of(
-        Gauge.builder("paxos.peer.connected", node, it -> oneIf(isConnected(peer, it.status())))
+        Gauge.builder("paxos.peer.connected", node, it -> oneIf(isConnected(peer, it.details())))
             .description(
                 "1 if the node has a direct link to the peer; the leader reports 0 for a voter that has stopped answering")
             .tags(ofPeer)
             .register(registry),
-        Gauge.builder("paxos.peer.behind", node, it -> behind(peer, it.status()))
+        Gauge.builder("paxos.peer.behind", node, it -> behind(peer, it.details()))
             .description(
                 "chosen slots that the peer lacks, without those that it has yet to apply; NaN unless this node leads and the peer answers")
             .tags(ofPeer)
@@ -323,25 +322,25 @@ public final class NodeMetrics implements AutoCloseable {
   private Meter traffic(
       String name, String description, NodeId peer, ToDoubleFunction<Traffic> value) {
     return FunctionCounter.builder(
-            name, node, it -> value.applyAsDouble(traffic(peer, it.status())))
+            name, node, it -> value.applyAsDouble(traffic(peer, it.details())))
         .description(description)
         .baseUnit("bytes")
         .tags(tagsOf(peer))
         .register(registry);
   }
 
-  private static Traffic traffic(NodeId peer, NodeStatus status) {
+  private static Traffic traffic(NodeId peer, NodeDetails status) {
     PeerStatus found = status.peers().get(peer);
     return found == null ? Traffic.NONE : found.traffic();
   }
 
-  private static boolean isConnected(NodeId peer, NodeStatus status) {
+  private static boolean isConnected(NodeId peer, NodeDetails status) {
     PeerStatus found = status.peers().get(peer);
     return found != null && found.isConnected();
   }
 
   private static double quorumDelay(NodeDetails details) {
-    return seconds(details.quorumDelays(), details.status().identity().node());
+    return seconds(details.quorumDelays(), details.identity().node());
   }
 
   private static double seconds(Map<NodeId, Duration> times, NodeId member) {
@@ -349,19 +348,19 @@ public final class NodeMetrics implements AutoCloseable {
     return time == null ? Double.NaN : time.toNanos() / 1e9;
   }
 
-  private static double behind(NodeId peer, NodeStatus status) {
+  private static double behind(NodeId peer, NodeDetails status) {
     PeerStatus found = status.peers().get(peer);
     return found == null || found.behind().isEmpty() ? Double.NaN : found.behind().getAsLong();
   }
 
-  private void gauge(String name, String description, ToDoubleFunction<NodeStatus> value) {
+  private void gauge(String name, String description, ToDoubleFunction<NodeDetails> value) {
     gauge(name, description, null, value);
   }
 
   private void gauge(
-      String name, String description, @Nullable String unit, ToDoubleFunction<NodeStatus> value) {
+      String name, String description, @Nullable String unit, ToDoubleFunction<NodeDetails> value) {
     meters.add(
-        Gauge.builder(name, node, it -> value.applyAsDouble(it.status()))
+        Gauge.builder(name, node, it -> value.applyAsDouble(it.details()))
             .description(description)
             .baseUnit(unit)
             .tags(tags)

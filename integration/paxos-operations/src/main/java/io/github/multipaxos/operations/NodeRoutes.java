@@ -4,7 +4,6 @@ import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.port.CallSource;
 import io.github.multipaxos.client.port.Ports;
@@ -13,6 +12,7 @@ import io.github.multipaxos.client.port.RowSource;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.operations.text.MembershipWords;
 import io.github.multipaxos.text.parse.Values;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ final class NodeRoutes implements Routes {
     EventHistory history = new EventHistory(InstantSource.system());
     node.addListener(history);
     this.node = node;
-    this.rates = new SlotRates(node.status().chosenSlot(), System.nanoTime());
+    this.rates = new SlotRates(node.details().chosenSlot(), System.nanoTime());
     this.report =
         new StatusReport(history, rates, data.map(DataDirectory::new), tables, Ports.of(node));
   }
@@ -53,7 +53,7 @@ final class NodeRoutes implements Routes {
   @Override
   public boolean isBlocked() {
     NodeDetails details = details();
-    return details.status().role() != Role.STOPPED && !details.health().isLive();
+    return details.role() != Role.STOPPED && !details.health().isLive();
   }
 
   @Override
@@ -97,7 +97,7 @@ final class NodeRoutes implements Routes {
 
   private CompletableFuture<String> changeMembers(List<String> words) {
     return new AddedMembers(
-            MembershipWords.addedBy(words), () -> List.of(node.status()), NodeId::value)
+            MembershipWords.addedBy(words), () -> List.of(node.details()), NodeId::value)
         .whenPresent(() -> node.changeMembers(MembershipWords.parse(words)))
         .thenApply(
             now ->
@@ -122,7 +122,7 @@ final class NodeRoutes implements Routes {
 
   /** Lets an operator name a host, whose replica has another id once it has been replaced. */
   private NodeId voterOn(NodeId host) {
-    return node.status().members().membership().voters().stream()
+    return node.details().members().membership().voters().stream()
         .filter(it -> PaxosHost.hostOf(it) == host.value())
         .findFirst()
         .orElse(host);
@@ -155,7 +155,7 @@ final class NodeRoutes implements Routes {
   }
 
   private Problem whyNoCalls() {
-    NodeStatus status = node.status();
+    NodeDetails status = node.details();
     return Optional.ofNullable(status.members().members().get(status.identity().node()))
             .filter(it -> it.isWitness())
             .isPresent()
@@ -182,7 +182,7 @@ final class NodeRoutes implements Routes {
 
   @Override
   public void sample() {
-    rates.add(node.status().chosenSlot(), System.nanoTime());
+    rates.add(node.details().chosenSlot(), System.nanoTime());
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.github.multipaxos.operations;
 
 import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.text.Settings;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -118,5 +120,27 @@ public record OperationsOptions(
   @Override
   public String toString() {
     return "OperationsOptions[listen=" + listen + ", data=" + data + "]";
+  }
+
+  /**
+   * Returns the options that {@code data} and {@code status.*} describe; empty without {@code
+   * status.listen}. With {@code status.tls}, the server uses the certificates of {@code tls.*},
+   * which requires paxos-transport-netty.
+   *
+   * @throws IOException if the certificates cannot be read
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  public static Optional<OperationsOptions> from(Settings settings) throws IOException {
+    return OperationsSettings.from(settings);
+  }
+
+  /**
+   * Like {@link #from(Settings)}, with the context that {@code status.tls} turns on.
+   *
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  public static Optional<OperationsOptions> from(
+      Settings settings, Optional<Supplier<SSLContext>> ofMembers) {
+    return OperationsSettings.from(settings, ofMembers);
   }
 }

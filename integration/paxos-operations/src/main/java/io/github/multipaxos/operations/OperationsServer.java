@@ -92,15 +92,15 @@ public final class OperationsServer implements AutoCloseable {
       throws IOException {
     return start(
         options,
-        node.status().identity().cluster()::name,
+        node.details().identity().cluster()::name,
         tables -> new NodeRoutes(node, options.data(), tables),
         timer -> new PrometheusMetrics(node, options.data(), timer));
   }
 
   /**
-   * Serves the status of a node as {@link OperationsSettings} say, until the result is run or the
-   * application starts a server of its own on that address. A node whose builder has the settings
-   * calls this by itself.
+   * Serves the status of a node as the settings {@code status.*} say, until the result is run or
+   * the application starts a server of its own on that address. A node whose builder has the
+   * settings calls this by itself.
    *
    * @return what stops the server
    * @throws IOException if the server cannot listen, or cannot read its certificates

@@ -15,29 +15,16 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** Reads the options of an {@link OperationsServer} from {@link Settings}. */
-public final class OperationsSettings {
+final class OperationsSettings {
 
   private OperationsSettings() {}
 
-  /**
-   * Returns the options that {@code data} and {@code status.*} describe; empty without {@code
-   * status.listen}. With {@code status.tls}, the server uses the certificates of {@code tls.*},
-   * which requires paxos-transport-netty.
-   *
-   * @throws IOException if the certificates cannot be read
-   * @throws IllegalArgumentException if a value is invalid
-   */
-  public static Optional<OperationsOptions> from(Settings settings) throws IOException {
+  static Optional<OperationsOptions> from(Settings settings) throws IOException {
     boolean usesFiles = settings.has("status.listen") && settings.isOn("status.tls");
     return from(settings, usesFiles ? Optional.of(Certificates.of(settings)) : Optional.empty());
   }
 
-  /**
-   * Like {@link #from(Settings)}, with the context that {@code status.tls} turns on.
-   *
-   * @throws IllegalArgumentException if a value is invalid
-   */
-  public static Optional<OperationsOptions> from(
+  static Optional<OperationsOptions> from(
       Settings settings, Optional<Supplier<SSLContext>> ofMembers) {
     Optional<InetSocketAddress> listen = settings.get("status.listen", OperationsSettings::address);
     if (listen.isEmpty()) {

@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeEvent;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Role;
 import java.util.List;
@@ -53,13 +53,13 @@ final class PerGroup<T> implements AutoCloseable {
               forget(name, node);
             }
           });
-      if (isClosed(node.status())) {
+      if (isClosed(node.details())) {
         remove(name);
       }
     }
   }
 
-  private static boolean isClosed(NodeStatus status) {
+  private static boolean isClosed(NodeDetails status) {
     return status.role() == Role.STOPPED && status.failure().isEmpty();
   }
 

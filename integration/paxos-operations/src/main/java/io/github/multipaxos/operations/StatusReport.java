@@ -2,7 +2,6 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.SkippedCommand;
@@ -53,7 +52,7 @@ final class StatusReport {
   }
 
   Map<String, Object> json(NodeDetails details, Audience audience) {
-    NodeStatus status = details.status();
+    NodeDetails status = details;
     NodeHealth health = audience.healthOf(details);
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("cluster", status.identity().cluster().name());
@@ -115,7 +114,7 @@ final class StatusReport {
 
   /** Returns only the members, as the command {@code paxos members} prints them for scripts. */
   static Map<String, Object> membersJson(NodeDetails details) {
-    NodeStatus status = details.status();
+    NodeDetails status = details;
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("epoch", status.members().epoch());
     report.put("changing", status.members().isChanging());
@@ -124,12 +123,12 @@ final class StatusReport {
   }
 
   private static List<Map<String, Object>> members(NodeDetails details) {
-    return details.status().members().members().entrySet().stream()
+    return details.members().members().entrySet().stream()
         .map(entry -> member(entry.getKey(), entry.getValue(), details))
         .toList();
   }
 
-  private static Map<String, Object> slots(NodeStatus status) {
+  private static Map<String, Object> slots(NodeDetails status) {
     Map<String, Object> slots = new LinkedHashMap<>();
     slots.put("known", status.knownSlot());
     slots.put("chosen", status.chosenSlot());
@@ -138,7 +137,7 @@ final class StatusReport {
     return slots;
   }
 
-  private static Map<String, Object> pending(NodeStatus status) {
+  private static Map<String, Object> pending(NodeDetails status) {
     Map<String, Object> pending = new LinkedHashMap<>();
     pending.put("operations", status.pendingOperations());
     pending.put("bytes", status.pendingBytes());
@@ -147,14 +146,14 @@ final class StatusReport {
 
   private static Map<String, Object> voters(NodeDetails details) {
     Map<String, Object> voters = new LinkedHashMap<>();
-    voters.put("count", details.status().members().membership().voters().size());
+    voters.put("count", details.members().membership().voters().size());
     voters.put("spare", details.spareVoters());
     return voters;
   }
 
   private static Map<String, Object> member(
       NodeId node, ConfiguredMember configured, NodeDetails details) {
-    NodeStatus status = details.status();
+    NodeDetails status = details;
     PeerStatus peer = status.peers().get(node);
     Map<String, Object> member = new LinkedHashMap<>();
     member.put("node", node.value());

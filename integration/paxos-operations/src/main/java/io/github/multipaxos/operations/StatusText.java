@@ -2,7 +2,6 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.client.port.Ports;
@@ -32,7 +31,7 @@ final class StatusText {
       Ports ports,
       List<EventHistory.TimedEvent> newestFirst,
       Audience audience) {
-    NodeStatus status = details.status();
+    NodeDetails status = details;
     NodeHealth health = audience.healthOf(details);
     StringBuilder text = new StringBuilder();
     add(
@@ -127,7 +126,7 @@ final class StatusText {
 
   private static void addMember(
       StringBuilder text, NodeId node, ConfiguredMember member, NodeDetails details) {
-    NodeStatus status = details.status();
+    NodeDetails status = details;
     String id = MembersText.idCell(node, status);
     boolean isLeader = status.leader().equals(Optional.of(node));
     String role = isLeader ? "leader" : MembersText.kind(member);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,17 +66,17 @@ class FleetProbesTest {
     }
 
     try (PaxosHost host = host(3)) {
-      HostHealth health = HostHealth.of(host);
+      Supplier<NodeHealth> health = HostOperations.health(host);
       SimpleMeterRegistry registry = new SimpleMeterRegistry();
       HostMetrics.bind(host, registry);
       start(host, added);
-      assertThat(health.health().isLive()).isTrue();
-      assertThat(health.health().isReady()).isFalse();
+      assertThat(health.get().isLive()).isTrue();
+      assertThat(health.get().isReady()).isFalse();
 
       start(host, old);
 
-      await().atMost(Duration.ofMinutes(1)).until(() -> health.health().isReady());
-      assertThat(health.health().reasons()).anyMatch(it -> it.contains(added + ": waits to found"));
+      await().atMost(Duration.ofMinutes(1)).until(() -> health.get().isReady());
+      assertThat(health.get().reasons()).anyMatch(it -> it.contains(added + ": waits to found"));
       assertThat(
               registry
                   .get("paxos.warning")
@@ -102,12 +104,12 @@ class FleetProbesTest {
     }
 
     try (PaxosHost host = host(3)) {
-      HostHealth health = HostHealth.of(host);
+      Supplier<NodeHealth> health = HostOperations.health(host);
       start(host, "main");
-      assertThat(start(host, "orders").status().awaited()).isEmpty();
+      assertThat(start(host, "orders").details().awaited()).isEmpty();
 
-      await().atMost(Duration.ofMinutes(1)).until(() -> health.health().isReady());
-      assertThat(health.health().reasons()).anyMatch(it -> it.contains("orders: waits to found"));
+      await().atMost(Duration.ofMinutes(1)).until(() -> health.get().isReady());
+      assertThat(health.get().reasons()).anyMatch(it -> it.contains("orders: waits to found"));
     }
   }
 }

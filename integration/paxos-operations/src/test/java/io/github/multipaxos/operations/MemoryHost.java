@@ -94,7 +94,7 @@ public final class MemoryHost implements HostView, AutoCloseable {
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(5))
-        .until(() -> node.status().failure().isPresent());
+        .until(() -> node.details().failure().isPresent());
   }
 
   /** Starts the status page. */

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.MigrationProgress;
-import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,7 @@ class MigrationReportTest {
   private static final MigrationProgress FINISHED =
       MigrationProgress.of(1, "jobs", 5000, 0).withFinishedSlot(1200);
 
-  private NodeDetails details;
+  private Details details;
 
   @BeforeEach
   void start() {
@@ -33,7 +34,7 @@ class MigrationReportTest {
     cluster.start(3, PaxosNode.witness());
     cluster.driver().await(cluster.node(1).changeMembers(it -> it.addWitness(3, "memory:3")));
     cluster.advance(Duration.ofSeconds(1));
-    details = cluster.node(1).details();
+    details = NodeHandle.of(cluster.node(1)).details();
   }
 
   private MigrationReport report(long secondSnapshot, MigrationProgress... migrations) {

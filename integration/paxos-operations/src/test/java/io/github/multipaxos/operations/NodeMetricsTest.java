@@ -13,6 +13,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
@@ -129,7 +130,7 @@ class NodeMetricsTest {
   void showsHowFarTheStateMachineAndAPeerAreBehind() throws Exception {
     try (Total.Cluster cluster = Total.cluster(3)) {
       PaxosNode<Long, Long> leader = cluster.node(cluster.leader());
-      int peer = leader.status().identity().node().value() % 3 + 1;
+      int peer = leader.details().identity().node().value() % 3 + 1;
       NodeMetrics.bind(leader, registry);
       awaitValue(0, "paxos.peer.behind", "peer", "" + peer);
 
@@ -218,7 +219,7 @@ class NodeMetricsTest {
 
       String text =
           StatusText.of(
-              cluster.node(1).details().withWarnings(warnings),
+              NodeHandle.of(cluster.node(1)).details().withWarnings(warnings),
               Ports.of(cluster.node(1)),
               List.of(),
               Audience.OPERATOR);
@@ -229,7 +230,10 @@ class NodeMetricsTest {
           List.of(
               NodeWarning.of(NodeWarning.COMMAND_HANGS, "Key[hunter2]"),
               NodeWarning.of(NodeWarning.OVERLOADED, "too much"));
-      assertThat(Audience.STAFF.healthOf(cluster.node(1).details().withWarnings(quoting)).reasons())
+      assertThat(
+              Audience.STAFF
+                  .healthOf(NodeHandle.of(cluster.node(1)).details().withWarnings(quoting))
+                  .reasons())
           .contains("too much")
           .anyMatch(it -> it.startsWith("the warning COMMAND_HANGS (not shown"))
           .noneMatch(it -> it.contains("hunter2"));
@@ -283,7 +287,7 @@ class NodeMetricsTest {
 
       assertThat(value("paxos.voters.spare")).isEqualTo(-1);
       assertThat(value("paxos.live")).isEqualTo(1);
-      assertThat(node.status().health().reasons())
+      assertThat(node.details().health().reasons())
           .singleElement()
           .asString()
           .contains("not a member yet");

@@ -99,7 +99,7 @@ class OperationsServerTest {
       assertThat(get(server, "ready").body()).contains("node " + silent + " does not answer");
       assertThat(get(server, "status").body())
           .contains("\"code\":\"SILENT_PEER\"", "\"silent\":true", "\"kind\":\"unreachable\"");
-      assertThat(node.status().spareVoters()).isZero();
+      assertThat(node.details().spareVoters()).isZero();
     }
   }
 

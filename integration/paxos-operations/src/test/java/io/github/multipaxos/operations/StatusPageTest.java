@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.MigrationProgress;
 import io.github.multipaxos.StateStatistics;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -82,7 +83,9 @@ class StatusPageTest {
       var old = MigrationProgress.of(1, "old", 5, 0).withFinishedSlot(1).withDeclared(false);
       var next = MigrationProgress.of(2, "<b>jobs</b>", 0, 2000);
       StateStatistics state = StateStatistics.empty().withMigrations(List.of(old, next));
-      var migrations = new MigrationReport(cluster.node(1).details().withStatistics(state)).json();
+      var migrations =
+          new MigrationReport(NodeHandle.of(cluster.node(1)).details().withStatistics(state))
+              .json();
       String status =
           Json.of(
               Map.of(

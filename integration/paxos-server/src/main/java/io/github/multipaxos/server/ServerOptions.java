@@ -9,7 +9,6 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.OperationsOptions;
-import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.text.Secret;
@@ -86,7 +85,7 @@ public final class ServerOptions {
           settings.nameOf("max-frame-bytes")
               + " must exceed 1MiB, max-command-bytes and four times batch-bytes; 9MiB is enough");
     }
-    status = OperationsSettings.from(settings);
+    status = OperationsOptions.from(settings);
   }
 
   private void require(String... keys) {

@@ -185,7 +185,7 @@ class AutoConfigurationTest {
               assertThat(context).doesNotHaveBean(PaxosClient.class);
               PaxosNode<String, Long> node = context.getBean(PaxosNode.class);
               assertThat(node.propose("one", PATIENCE).join()).isEqualTo(3);
-              assertThat(node.status().identity().cluster().name()).isEqualTo("renamed");
+              assertThat(node.details().identity().cluster().name()).isEqualTo("renamed");
             });
   }
 
@@ -268,7 +268,7 @@ class AutoConfigurationTest {
             started.countDown();
             new CountDownLatch(1).await();
           } finally {
-            wasLiveAtTheEnd.complete(node.get().status().health().isLive());
+            wasLiveAtTheEnd.complete(node.get().details().health().isLive());
           }
         };
     member()
@@ -283,7 +283,7 @@ class AutoConfigurationTest {
             });
 
     assertThat(wasLiveAtTheEnd).isCompletedWithValue(true);
-    assertThat(node.get().status().health().isLive()).isFalse();
+    assertThat(node.get().details().health().isLive()).isFalse();
   }
 
   @ParameterizedTest

@@ -278,7 +278,7 @@ class GroupsTest {
             });
 
     assertThat(tokensAtTheEnd).hasSize(1);
-    assertThat(nodes).noneMatch(it -> it.status().health().isLive());
+    assertThat(nodes).noneMatch(it -> it.details().health().isLive());
   }
 
   static class Closing implements DisposableBean {

@@ -9,6 +9,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
@@ -103,7 +104,8 @@ class TypedRequestsTest {
     @PostMapping("/users")
     CompletableFuture<User> join(
         @RequestHeader("Idempotency-Key") String key, @RequestParam("name") String name) {
-      return client.call(key, Duration.ofDays(1), new Club.Join(name));
+      return client.call(
+          new Club.Join(name), CallOptions.defaults().withKey(key, Duration.ofDays(1)));
     }
   }
 

@@ -1,8 +1,8 @@
 package io.github.multipaxos.node.apply;
 
-import io.github.multipaxos.node.state.hash.ComponentCensus;
-import io.github.multipaxos.node.state.hash.KeyCensus;
-import io.github.multipaxos.node.state.hash.ValueCensus;
+import io.github.multipaxos.node.tables.ComponentCensus;
+import io.github.multipaxos.node.tables.KeyCensus;
+import io.github.multipaxos.node.tables.ValueCensus;
 import io.github.multipaxos.spi.LocalFacts;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.base;
 
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.CommandName;
 import io.github.multipaxos.wrapper.TableLimits;
 import java.time.Duration;
 import java.util.List;

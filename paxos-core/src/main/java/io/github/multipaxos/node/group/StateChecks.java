@@ -5,7 +5,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.apply.ReplayCheck;
-import io.github.multipaxos.node.state.Guards;
+import io.github.multipaxos.node.guard.Guards;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.node.client.Admissions;
 import io.github.multipaxos.node.observe.StatusView;
-import io.github.multipaxos.node.state.ValueComparison;
+import io.github.multipaxos.node.tables.ValueComparison;
 import io.github.multipaxos.protocol.EffectDispatcher;
 import io.github.multipaxos.protocol.EffectHandler;
 import io.github.multipaxos.protocol.ProtocolCore;

@@ -14,7 +14,6 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Attachments;
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.Development;
 import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.node.base.NodeSettings;
@@ -37,11 +36,11 @@ import io.github.multipaxos.text.parse.Values;
 import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.CallName;
+import io.github.multipaxos.wrapper.CommandName;
 import io.github.multipaxos.wrapper.Extensions;
 import io.github.multipaxos.wrapper.TableLimits;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,9 +72,7 @@ public final class NodeBuilder<C, R> implements PaxosNode.Builder<C, R> {
   private boolean isExisting;
   private boolean mayFound = true;
   private boolean isDevelopment;
-  private @Nullable Boolean suspectsSilence;
   private TableLimits tables = TableLimits.defaults();
-  private @Nullable Duration eraseAfter;
   private @Nullable Settings given;
   private @Nullable Settings ofHost;
   private @Nullable NodeId self;
@@ -157,21 +154,6 @@ public final class NodeBuilder<C, R> implements PaxosNode.Builder<C, R> {
   }
 
   @Override
-  public NodeBuilder<C, R> suspectSilence(boolean isSuspected) {
-    this.suspectsSilence = isSuspected;
-    return this;
-  }
-
-  @Override
-  public NodeBuilder<C, R> eraseAfter(Duration time) {
-    if (!required(time, "eraseAfter(…)").isZero() && time.toSeconds() < 1) {
-      throw new IllegalArgumentException("erase-after must be at least 1s, or 0 to turn it off");
-    }
-    this.eraseAfter = time.isZero() ? null : time;
-    return this;
-  }
-
-  @Override
   public NodeBuilder<C, R> settings(Settings settings) {
     given = given == null ? settings : settings.or(given);
     if (settings.has(DevelopmentSettings.KEY)) {
@@ -186,8 +168,6 @@ public final class NodeBuilder<C, R> implements PaxosNode.Builder<C, R> {
     isExisting = settings.get("existing", Values::bool).orElse(isExisting);
     mayFound = settings.get("bootstrap", Values::bool).orElse(mayFound);
     skipped = settings.get("skip-commands", CommandName::parseAll).orElse(skipped);
-    settings.get("suspect-silence", Values::bool).ifPresent(this::suspectSilence);
-    var unused = settings.get("erase-after", it -> eraseAfter(Values.duration(it)));
     limitTables(settings, tables.shared());
     config = config.with(settings);
     Optional<Members> listed = settings.get("members", Members::parse);
@@ -386,8 +366,15 @@ public final class NodeBuilder<C, R> implements PaxosNode.Builder<C, R> {
         time,
         Levels.OWN,
         isExisting || !(mayFound || isJoining),
-        new Attachments<>(wakeUps, feeds, diskState, skipped, eraseAfter, tables, progress),
-        suspectsSilence != null ? suspectsSilence : NodeSettings.suspectsSilenceByDefault(config));
+        new Attachments<>(
+            wakeUps,
+            feeds,
+            diskState,
+            skipped,
+            config.eraseAfter().isZero() ? null : config.eraseAfter(),
+            tables,
+            progress),
+        config.suspectSilence().orElse(NodeSettings.suspectsSilenceByDefault(config)));
   }
 
   /** Only warns: to make the calls would change what the commands in existing logs do. */

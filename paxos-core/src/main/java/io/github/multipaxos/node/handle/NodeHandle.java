@@ -10,9 +10,7 @@ import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeListener;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeTimings;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
@@ -22,8 +20,10 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Development;
 import io.github.multipaxos.node.base.NoStateMachine;
+import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.host.NodeSlot;
 import io.github.multipaxos.node.host.RunningNode;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.wrapper.Extensions;
 import java.io.InputStream;
@@ -127,7 +127,7 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
   @Override
   public MembershipPreview previewMembers(Consumer<MembershipEdit> change) {
     NodeStatus status = status();
-    MembershipPreview preview = MembershipPreview.of(status, change);
+    MembershipPreview preview = MembershipPreview.of(Details.of(status), change);
     Development.requireAlone(status.identity(), preview.members().members().keySet());
     return preview;
   }
@@ -183,14 +183,14 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
     return node.groupName();
   }
 
-  @Override
+  /** Returns the part of the details that is cheap to read. */
   public NodeStatus status() {
     return node.status();
   }
 
   @Override
-  public NodeDetails details() {
-    NodeDetails details = node.details();
+  public Details details() {
+    Details details = node.details();
     List<NodeWarning> all = new ArrayList<>(details.warnings());
     warnings().forEach(it -> all.add(NodeWarning.of(NodeWarning.OPTIONS, it)));
     all.addAll(ownWarnings.get());

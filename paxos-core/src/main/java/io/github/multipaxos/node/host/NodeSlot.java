@@ -5,10 +5,8 @@ import io.github.multipaxos.DiskState;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeListener;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeTimings;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.Registration;
@@ -22,8 +20,10 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.group.LeaderTerms;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.node.peers.Lag;
 import io.github.multipaxos.node.state.StartedMachines;
 import java.io.IOException;
@@ -455,13 +455,13 @@ public final class NodeSlot<C, R> {
   }
 
   /** Returns the details of the replica, or else those of a node that knows nothing. */
-  public NodeDetails details() {
+  public Details details() {
     RunningNode<C, R> now = node;
     if (now != null) {
       return now.details();
     }
     NodeEvent.Stopped last = end;
-    return NodeDetails.of(
+    return Details.of(
         new NodeStatus(
             new Identity(first.cluster(), first.self(), 0, Boots.latest(1, 0)),
             last == null ? Role.FOLLOWER : Role.STOPPED,

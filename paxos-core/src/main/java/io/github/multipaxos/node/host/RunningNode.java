@@ -5,10 +5,8 @@ import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeListener;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeTimings;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -18,11 +16,13 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.group.Group;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.node.observe.EventLogger;
 import io.github.multipaxos.node.observe.FlightJournal;
 import io.github.multipaxos.node.observe.FlightRecording;
@@ -217,7 +217,7 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
     return group.status();
   }
 
-  public final NodeDetails details() {
+  public final Details details() {
     return group.details();
   }
 

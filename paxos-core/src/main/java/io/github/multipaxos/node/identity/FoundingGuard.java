@@ -7,7 +7,6 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StartRefusedException;

@@ -5,7 +5,6 @@ import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.identity.Statement.Claims;
 import io.github.multipaxos.node.identity.Statement.Reached;
 import io.github.multipaxos.node.identity.Statement.Refused;

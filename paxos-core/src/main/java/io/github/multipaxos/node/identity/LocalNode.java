@@ -4,7 +4,6 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;

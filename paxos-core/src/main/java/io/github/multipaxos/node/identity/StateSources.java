@@ -7,7 +7,7 @@ import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.state.HistoryCheck;
+import io.github.multipaxos.node.guard.HistoryCheck;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;

@@ -4,7 +4,6 @@ import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
 import java.util.SortedSet;
 
 /** The content of a greeting. It is not exported, so it may grow; see {@link Greetings}. */

@@ -6,7 +6,6 @@ import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -38,7 +38,7 @@ public final class AppliedCommands {
    * Records a command that is about to be applied. Returns false if it must not be applied, because
    * it has been applied before or is too old.
    */
-  boolean add(CommandId id) {
+  public boolean add(CommandId id) {
     BootCommands latest = latestOf(id.origin(), id.boot());
     if (latest.boot > id.boot() || !latest.sequences.add(id.sequence())) {
       return false;
@@ -51,7 +51,7 @@ public final class AppliedCommands {
    * Records a run, as {@link #add} would for each command, if it is newer than all applied commands
    * of its origin. Otherwise changes nothing, and returns false.
    */
-  boolean addIfNewest(CommandRun run) {
+  public boolean addIfNewest(CommandRun run) {
     BootCommands latest = latestOf(run.origin(), run.boot());
     if (latest.boot > run.boot()
         || !latest.sequences.addAbove(run.firstSequence(), run.lastSequence())) {
@@ -77,7 +77,7 @@ public final class AppliedCommands {
   }
 
   /** Returns whether the command has been applied, or is too old to be applied. */
-  boolean contains(CommandId id) {
+  public boolean contains(CommandId id) {
     BootCommands latest = byOrigin.get(id.origin());
     return latest != null
         && (latest.boot > id.boot()
@@ -88,12 +88,12 @@ public final class AppliedCommands {
    * Returns the highest node id among the nodes that proposed the applied commands; 0 if no command
    * has been applied.
    */
-  int highestOrigin() {
+  public int highestOrigin() {
     return byOrigin.isEmpty() ? 0 : byOrigin.lastKey().value();
   }
 
   /** Returns an independent copy. */
-  AppliedCommands copy() {
+  public AppliedCommands copy() {
     AppliedCommands copy = new AppliedCommands();
     byOrigin.forEach(
         (node, latest) ->

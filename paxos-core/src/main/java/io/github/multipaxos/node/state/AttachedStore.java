@@ -103,13 +103,13 @@ public final class AttachedStore {
   }
 
   /** Returns the slot up to which the store has the effects of commands already; 0 if none. */
-  long heldThrough() {
+  public long heldThrough() {
     SlotMark mark = found;
     return mark == null ? 0 : mark.slot();
   }
 
   /** Returns whether the state machine is inside another one, such as that of sessions. */
-  boolean isWrapped() {
+  public boolean isWrapped() {
     return isWrapped;
   }
 
@@ -193,12 +193,12 @@ public final class AttachedStore {
    * Has every snapshot below this slot replace the store. The slot has a command to skip, of which
    * a store may have kept a part.
    */
-  void keepOnlyFrom(long slot) {
+  public void keepOnlyFrom(long slot) {
     keptFrom = slot;
   }
 
   /** Returns whether the store, which is not kept, stays untouched until it can be replaced. */
-  boolean spareOver(long slot) {
+  public boolean spareOver(long slot) {
     if (slot >= replaceableFrom) {
       return false;
     }
@@ -215,7 +215,7 @@ public final class AttachedStore {
    * Turns the failure of a restore into a shortage if the disk was full. The store then counts as
    * spared, and the restore is repeated.
    */
-  void retryIfFull(StateMachineFailure failure) throws ShortageException {
+  public void retryIfFull(StateMachineFailure failure) throws ShortageException {
     Optional<String> shortage = lackOfRoomIn(failure);
     if (shortage.isPresent()) {
       found = null;
@@ -238,7 +238,7 @@ public final class AttachedStore {
     return isSpared;
   }
 
-  long sparedUntil() {
+  public long sparedUntil() {
     return sparedUntil;
   }
 
@@ -248,7 +248,7 @@ public final class AttachedStore {
   }
 
   /** Gives up the store's content, because it may share a file with a damaged snapshot. */
-  void distrust() {
+  public void distrust() {
     isDistrusted = true;
   }
 
@@ -259,7 +259,7 @@ public final class AttachedStore {
    * @param hasOtherState whether the snapshot has state besides its files
    * @throws StateMachineFailure if the store has data that this node cannot know
    */
-  boolean isKeptOver(long slot, boolean hasOtherState) throws StateMachineFailure {
+  public boolean isKeptOver(long slot, boolean hasOtherState) throws StateMachineFailure {
     SlotMark mark = found;
     // At the snapshot's own slot, the store may be the remains of an interrupted restore.
     if (mark == null || mark.slot() <= slot) {
@@ -290,7 +290,7 @@ public final class AttachedStore {
    * Protects the store of the cluster that a backup was taken of. It may have later commands than
    * the backup, although the slots of a restored cluster are higher.
    */
-  void requireNothingBeyond(Checkpoint snapshot) throws StateMachineFailure {
+  public void requireNothingBeyond(Checkpoint snapshot) throws StateMachineFailure {
     SlotMark mark = found;
     if (mark != null
         && snapshot.prefixes().endsWithJump()
@@ -312,7 +312,7 @@ public final class AttachedStore {
         null);
   }
 
-  void restoreFrom(Path files) throws StateMachineFailure {
+  public void restoreFrom(Path files) throws StateMachineFailure {
     EarlierFiles earlier = unclaimed;
     if (earlier != null) {
       try {
@@ -346,7 +346,7 @@ public final class AttachedStore {
   }
 
   /** Checks commands whose effects the store is believed to have. */
-  void onSkipped(CommandRun run) throws StateMachineFailure {
+  public void onSkipped(CommandRun run) throws StateMachineFailure {
     if (run.origin().equals(self.node()) && run.boot() == self.boot()) {
       throw otherHistory(); // proposed after the start
     }
@@ -359,7 +359,7 @@ public final class AttachedStore {
    * @param hasUnstoredSkip if so, the mark claims no slot: a start that kept the store would pass
    *     the skipped command as if it had been applied
    */
-  void endSlot(long slot, long hash, AppliedResults results, boolean hasUnstoredSkip)
+  public void endSlot(long slot, long hash, AppliedResults results, boolean hasUnstoredSkip)
       throws StateMachineFailure {
     SlotMark held = found;
     if (held == null) {

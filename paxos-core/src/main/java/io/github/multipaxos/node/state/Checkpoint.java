@@ -58,7 +58,7 @@ public record Checkpoint(
    *     none
    */
   public record Written(Set<String> names, long digest, MachineKind kind, String hazard) {
-    static final Written UNKNOWN = new Written(Set.of(), StateMachine.NO_DIGEST);
+    public static final Written UNKNOWN = new Written(Set.of(), StateMachine.NO_DIGEST);
 
     private static final int MAX_HAZARD_CHARS = 2_000;
 
@@ -121,7 +121,7 @@ public record Checkpoint(
   }
 
   /** Returns the same state as that of a later slot; see {@link SlotJump}. */
-  Checkpoint at(long later) {
+  public Checkpoint at(long later) {
     PrefixHashes only = new PrefixHashes(); // the old hashes use the old slot numbers
     only.add(later, hash);
     return new Checkpoint(

@@ -56,7 +56,7 @@ public final class DeletedCode {
    */
   public record Need(String what, boolean isGivenUp) {}
 
-  DeletedCode(NodeSettings<?, ?> settings) {
+  public DeletedCode(NodeSettings<?, ?> settings) {
     this.self = settings.self();
     this.oldest = settings.oldestCommandVersion();
     this.newest = settings.supported().commands();
@@ -75,7 +75,8 @@ public final class DeletedCode {
 
   /** Checks the state before a run of the application's commands. */
   @SuppressWarnings("ReferenceEquality") // the names are immutable, and replaced when they change
-  void beforeRun(MemberNames names, ClusterConfiguration members) throws StateMachineFailure {
+  public void beforeRun(MemberNames names, ClusterConfiguration members)
+      throws StateMachineFailure {
     int version = members.versions().commands();
     if ((version != usedVersion || names != checkedNames) && !isUnneeded) {
       requireVersion(version, "the log has a command");
@@ -94,7 +95,7 @@ public final class DeletedCode {
   }
 
   /** Checks the library's part of a snapshot. Before the first command, a state has no rows. */
-  void beforeRestore(Checkpoint from) throws StateMachineFailure {
+  public void beforeRestore(Checkpoint from) throws StateMachineFailure {
     int version = from.configuration().versions().commands();
     if (from.applied().highestOrigin() > 0) {
       requireVersion(version, "the snapshot of slot " + from.slot() + " has a state");

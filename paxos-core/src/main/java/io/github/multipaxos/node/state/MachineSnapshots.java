@@ -59,7 +59,8 @@ public final class MachineSnapshots {
     }
   }
 
-  MachineSnapshots(NodeSettings<?, ?> settings, WatchedMachine<?, ?> machine, boolean hasStore) {
+  public MachineSnapshots(
+      NodeSettings<?, ?> settings, WatchedMachine<?, ?> machine, boolean hasStore) {
     this.settings = settings;
     this.self = settings.self();
     this.machine = machine;
@@ -139,7 +140,7 @@ public final class MachineSnapshots {
    *
    * @throws PutOff if the log should stay for another release. Writing may throw it too
    */
-  Checkpoint capture(Checkpoint library) {
+  public Checkpoint capture(Checkpoint library) {
     boolean isMixed = isMixed(library.names());
     SnapshotContext context = SnapshotContext.ofCapture(isMixed);
     Snapshot application = context.around(machine::snapshot);
@@ -229,7 +230,7 @@ public final class MachineSnapshots {
   }
 
   /** Restores the state of the application, which follows that of the library. */
-  void restore(Checkpoint library, RestoreInput in, DeletedCode deleted)
+  public void restore(Checkpoint library, RestoreInput in, DeletedCode deleted)
       throws IOException, StateMachineFailure {
     Checkpoint.Written written = library.written();
     SnapshotContext context = SnapshotContext.ofRestore(mayDrop(own, library.names(), written));
@@ -378,7 +379,7 @@ public final class MachineSnapshots {
   }
 
   /** Returns the warning of a node that goes on with a changed state. Called by any thread. */
-  Optional<NodeWarning> warning() {
+  public Optional<NodeWarning> warning() {
     return Optional.ofNullable(otherDigest != null ? otherDigest : droppedRows);
   }
 }

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
 /** The stream that a state machine restores from. Reports progress, and records a failure. */
-final class RestoreInput extends FilterInputStream {
+public final class RestoreInput extends FilterInputStream {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
@@ -30,7 +30,7 @@ final class RestoreInput extends FilterInputStream {
    *
    * @param bytes how many are left in the stream; 0 if that is unknown
    */
-  RestoreInput(
+  public RestoreInput(
       InputStream in,
       long slot,
       long bytes,

@@ -84,7 +84,7 @@ public final class StartedMachines {
   }
 
   /** Marks a state machine as possibly modified, so that it cannot be reused if the start fails. */
-  static void touch(StateMachine<?, ?> machine) {
+  public static void touch(StateMachine<?, ?> machine) {
     STARTED.replace(new MachineKey(machine), true);
   }
 

@@ -36,7 +36,7 @@ public final class Turn {
   }
 
   /** Returns a turn that is never over. */
-  static Turn endless() {
+  public static Turn endless() {
     return new Turn(() -> 0);
   }
 
@@ -56,7 +56,7 @@ public final class Turn {
   }
 
   /** Returns whether the next command must wait for another turn. */
-  boolean isOverBeforeCommand() {
+  public boolean isOverBeforeCommand() {
     return (count++ >= nextReading || isAlarmed) && readClock();
   }
 

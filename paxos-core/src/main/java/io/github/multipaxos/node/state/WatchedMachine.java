@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the command type
  * @param <R> the result type
  */
-final class WatchedMachine<C, R> {
+public final class WatchedMachine<C, R> {
 
   private final StateMachine<C, R> machine;
   private final UserCode userCode;
 
-  WatchedMachine(StateMachine<C, R> machine, UserCode userCode) {
+  public WatchedMachine(StateMachine<C, R> machine, UserCode userCode) {
     this.machine = machine;
     this.userCode = userCode;
   }
@@ -38,12 +38,12 @@ final class WatchedMachine<C, R> {
   }
 
   /** Reports that a command begins, and returns the argument for {@link #endCommand}. */
-  @Nullable ClassLoader beginCommand() {
+  public @Nullable ClassLoader beginCommand() {
     userCode.stateMachine().begin();
     return Thread.currentThread().getContextClassLoader();
   }
 
-  void endCommand(@Nullable ClassLoader before) {
+  public void endCommand(@Nullable ClassLoader before) {
     Thread thread = Thread.currentThread();
     userCode.stateMachine().end();
     if (thread.isInterrupted() || thread.getContextClassLoader() != before) {
@@ -56,7 +56,7 @@ final class WatchedMachine<C, R> {
   }
 
   /** Makes a call that leads into the state machine. */
-  <T> T watched(Supplier<T> call) {
+  public <T> T watched(Supplier<T> call) {
     @Nullable ClassLoader before = enter();
     try {
       return call.get();
@@ -140,7 +140,7 @@ final class WatchedMachine<C, R> {
     }
   }
 
-  StateMachine<?, ?> innermost() {
+  public StateMachine<?, ?> innermost() {
     return machine.innermost();
   }
 }

@@ -4,7 +4,7 @@ import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.TableFiles;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.NodeSettings;
-import io.github.multipaxos.node.state.Fullness;
+import io.github.multipaxos.node.guard.Fullness;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.wrapper.DiskTables;
 import io.github.multipaxos.wrapper.MachineParts;

@@ -1,7 +1,6 @@
 package io.github.multipaxos.protocol.step;
 
 import io.github.multipaxos.message.Decrees;
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.message.Message.Vow;

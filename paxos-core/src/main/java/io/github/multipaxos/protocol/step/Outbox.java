@@ -1,6 +1,5 @@
 package io.github.multipaxos.protocol.step;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.NodeId;

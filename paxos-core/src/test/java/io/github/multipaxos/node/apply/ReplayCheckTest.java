@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
-import io.github.multipaxos.node.state.hash.KeyCensus;
-import io.github.multipaxos.node.state.hash.ValueCensus;
+import io.github.multipaxos.node.tables.KeyCensus;
+import io.github.multipaxos.node.tables.ValueCensus;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.wrapper.TableKeys;

@@ -11,7 +11,6 @@ import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.Greeting;
 import io.github.multipaxos.spi.Handshake;

@@ -21,6 +21,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.replicated.ReplicatedState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -120,7 +121,7 @@ class AttachedStoreTest {
       state.apply(
           slot,
           new Decree.CommandBatch(slot, 0, commands),
-          new ReplicatedState.Outcomes<>() {
+          new Outcomes<>() {
             @Override
             public void applied(CommandRun run, int index, Long result) {}
 

@@ -13,6 +13,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.replicated.ReplicatedState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -42,7 +43,7 @@ public class CheckpointTest {
   }
 
   /** No client waits for the outcome. */
-  public static final class NoClients implements ReplicatedState.Outcomes<String> {
+  public static final class NoClients implements Outcomes<String> {
     @Override
     public void applied(CommandRun run, int index, String result) {}
 
@@ -55,7 +56,7 @@ public class CheckpointTest {
     to.apply(
         slot,
         decree,
-        new ReplicatedState.Outcomes<>() {
+        new Outcomes<>() {
           @Override
           public void applied(CommandRun run, int index, String result) {
             outcomes.add(run.id(index).sequence() + ":" + result);

@@ -14,6 +14,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.replicated.ReplicatedState;
 import io.github.multipaxos.node.state.hash.AppliedResults;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -124,8 +125,8 @@ class DivergenceTest {
     return last;
   }
 
-  private static ReplicatedState.Outcomes<Object> noClients() {
-    return new ReplicatedState.Outcomes<>() {
+  private static Outcomes<Object> noClients() {
+    return new Outcomes<>() {
       @Override
       public void applied(CommandRun run, int index, Object result) {}
 

@@ -8,6 +8,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.replicated.ReplicatedState;
 import java.io.ByteArrayInputStream;
 import java.io.DataOutputStream;
 import java.io.FilterInputStream;

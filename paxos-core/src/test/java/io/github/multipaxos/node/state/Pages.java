@@ -13,6 +13,7 @@ import io.github.multipaxos.node.HeldLog;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.replicated.ReplicatedState;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -18,6 +18,7 @@ import io.github.multipaxos.model.PrefixHash;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.guard.HistoryCheck;
 import io.github.multipaxos.node.identity.KnownCluster;
 import io.github.multipaxos.node.identity.StateSources;
 import io.github.multipaxos.node.state.hash.PrefixHashes;

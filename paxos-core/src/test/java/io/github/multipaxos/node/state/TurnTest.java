@@ -14,6 +14,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.replicated.ReplicatedState;
 import io.github.multipaxos.retry.StoredResults;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -36,8 +37,7 @@ class TurnTest {
           });
 
   /** Takes a whole turn for each command, and answers every third as sessions do a retry. */
-  private final class Replica
-      implements StateMachine<String, String>, ReplicatedState.Outcomes<String> {
+  private final class Replica implements StateMachine<String, String>, Outcomes<String> {
     final List<String> outcomes = new ArrayList<>();
     final NodeSettings<String, String> settings = Pages.settings("1=a:1", this);
     final ReplicatedState<String, String> state =

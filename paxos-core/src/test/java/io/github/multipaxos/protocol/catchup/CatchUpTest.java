@@ -8,7 +8,6 @@ import static io.github.multipaxos.protocol.Samples.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Decrees;
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SnapshotPart;
@@ -18,6 +17,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.Samples;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Outbox;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -12,7 +12,6 @@ import static io.github.multipaxos.protocol.Samples.WINDOW_SLOTS;
 import static io.github.multipaxos.protocol.Samples.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
@@ -23,6 +22,7 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.step.AbandonsTransfer;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;

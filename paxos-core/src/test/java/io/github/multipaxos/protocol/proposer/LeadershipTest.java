@@ -16,7 +16,6 @@ import static io.github.multipaxos.protocol.Samples.members;
 import static io.github.multipaxos.protocol.Samples.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Chosen;
@@ -30,6 +29,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.epoch.DivergenceDetector;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.Outbox;
 import java.util.ArrayList;

@@ -10,7 +10,6 @@ import static io.github.multipaxos.protocol.Samples.ballot;
 import static io.github.multipaxos.protocol.Samples.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Nack;
 import io.github.multipaxos.message.Message.PreVoteRequest;
@@ -20,6 +19,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.Solo;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.Notice.StepsDown.Cause;
 import io.github.multipaxos.protocol.step.Outbox;

@@ -6,11 +6,11 @@ import static io.github.multipaxos.protocol.Samples.NODE_3;
 import static io.github.multipaxos.protocol.Samples.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.ReadIndexRequest;
 import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Outbox;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,6 @@ import static io.github.multipaxos.protocol.Samples.ballot;
 import static io.github.multipaxos.protocol.Samples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Refused;
@@ -19,6 +18,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Outbox;
 import java.util.ArrayList;
 import java.util.List;

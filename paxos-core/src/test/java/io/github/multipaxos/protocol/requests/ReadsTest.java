@@ -9,12 +9,12 @@ import static io.github.multipaxos.protocol.Samples.ballot;
 import static io.github.multipaxos.protocol.Samples.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.ReadIndexRequest;
 import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Outbox;
 import java.util.List;
 import org.junit.jupiter.api.Test;

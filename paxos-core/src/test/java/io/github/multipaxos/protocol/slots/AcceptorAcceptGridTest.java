@@ -10,7 +10,6 @@ import static io.github.multipaxos.protocol.Samples.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Nack;
@@ -19,6 +18,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.step.Clock;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.record.LogRecord;

@@ -8,7 +8,6 @@ import static io.github.multipaxos.protocol.Samples.recovered;
 import static io.github.multipaxos.protocol.Samples.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Nack;
 import io.github.multipaxos.message.Message.Prepare;
@@ -18,6 +17,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.step.Clock;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.record.LogRecord;
 import java.util.ArrayList;

@@ -12,7 +12,6 @@ import static io.github.multipaxos.protocol.Samples.vote;
 import static io.github.multipaxos.protocol.Samples.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Nack;
 import io.github.multipaxos.message.Message.Prepare;
@@ -24,6 +23,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.step.Clock;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Outbox;
 import java.util.ArrayList;
 import java.util.List;

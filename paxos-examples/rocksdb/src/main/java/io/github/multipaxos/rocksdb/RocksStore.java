@@ -6,7 +6,7 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.github.multipaxos.DiskState;
-import io.github.multipaxos.log.DirectoryLock;
+import io.github.multipaxos.log.file.DirectoryLock;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;

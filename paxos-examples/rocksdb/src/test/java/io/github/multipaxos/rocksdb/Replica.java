@@ -57,7 +57,7 @@ record Replica<C, R>(PaxosNode<C, R> node, RocksMachine machine, RocksStore stor
   }
 
   long receivedBytes() {
-    return node.status().peers().values().stream()
+    return node.details().peers().values().stream()
         .mapToLong(peer -> peer.traffic().receivedBytes())
         .sum();
   }

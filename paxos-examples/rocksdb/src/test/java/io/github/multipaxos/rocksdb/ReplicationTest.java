@@ -300,7 +300,7 @@ class ReplicationTest {
 
     assertThat(second.digest()).isEqualTo(first.digest());
     assertThat(applied).hasValue(0);
-    await().atMost(PATIENCE).until(() -> witness.status().snapshotSlot() > 0);
+    await().atMost(PATIENCE).until(() -> witness.details().snapshotSlot() > 0);
 
     first.close();
     assertThat(second.node().propose(INCREMENT).join()).isEqualTo(1001);

@@ -1,9 +1,9 @@
 package io.github.multipaxos.seats;
 
-import io.github.multipaxos.Consistency;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.request.Command;
@@ -41,7 +41,8 @@ class SeatsController {
 
   @GetMapping("/seats")
   CompletableFuture<Answer<Reply.Hall>> seats() {
-    return client.call(Consistency.LINEARIZABLE, new Seats.Show(), client.options().timeout());
+    return client.call(
+        new Seats.Show(), CallOptions.defaults().withTimeout(client.options().timeout()));
   }
 
   /** A page of the booked seats. The number of its last seat is {@code after} for the next page. */
@@ -77,7 +78,9 @@ class SeatsController {
   private CompletableFuture<ResponseEntity<Reply>> call(
       Optional<String> key, Command<Seats, Reply> command) {
     var reply =
-        key.isPresent() ? client.call(key.get(), KEY_RETENTION, command) : client.call(command);
+        key.isPresent()
+            ? client.call(command, CallOptions.defaults().withKey(key.get(), KEY_RETENTION))
+            : client.call(command);
     return reply.thenApply(
         it -> ResponseEntity.status(it instanceof Reply.Done ? 200 : 409).body(it));
   }
@@ -85,7 +88,6 @@ class SeatsController {
   @GetMapping("/instance")
   Map<String, Object> instance() {
     NodeDetails details = node.details();
-    return Map.of(
-        "isLeader", details.status().role() == Role.LEADER, "isReady", details.health().isReady());
+    return Map.of("isLeader", details.role() == Role.LEADER, "isReady", details.health().isReady());
   }
 }

@@ -2,6 +2,7 @@ package io.github.multipaxos.seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.replica.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +28,11 @@ class ReleasesTest {
       seats.call(new Seats.Hold(1, "Ada", 60)).join();
       seats.call(new Seats.Hold(2, "Bob", 60)).join();
       seats.call(new Seats.Hold(2, "Eve", 60)).join();
-      seats.call("booking", Duration.ofDays(1), new Seats.Book(2, "Bob")).join();
+      seats
+          .call(
+              new Seats.Book(2, "Bob"),
+              CallOptions.defaults().withKey("booking", Duration.ofDays(1)))
+          .join();
       seats.call(new Seats.Report(9, 2)).join();
       seats.call(new Seats.Report(4, 1)).join();
       cluster.advanceTime(Duration.ofMinutes(2));

@@ -84,7 +84,7 @@ public final class CounterExample implements AutoCloseable {
    */
   private Set<NodeId> leaders() {
     Set<NodeId> leaders = new TreeSet<>();
-    nodes.forEach(each -> leaders.add(each.node().status().leader().orElse(NodeId.NOBODY)));
+    nodes.forEach(each -> leaders.add(each.node().details().leader().orElse(NodeId.NOBODY)));
     return leaders;
   }
 

@@ -57,7 +57,7 @@ public final class TlsExample {
       for (PaxosNode<Long, Long> node : nodes) {
         total = node.propose(5L).join();
       }
-      long days = nodes.get(0).status().certificateValidity().orElseThrow().toDays();
+      long days = nodes.get(0).details().certificateValidity().orElseThrow().toDays();
       out.println("the total is " + total + ", the certificates are valid for " + days + " days");
       return total;
     } finally {

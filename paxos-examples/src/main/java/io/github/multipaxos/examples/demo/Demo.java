@@ -1,6 +1,6 @@
 package io.github.multipaxos.examples.demo;
 
-import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.examples.kv.KvNode;
 import io.github.multipaxos.examples.kv.store.KvStateMachine.StateSummary;
 import io.github.multipaxos.examples.local.ScratchDirectory;
@@ -104,7 +104,7 @@ public final class Demo {
 
   private void awaitElection() throws InterruptedException {
     heading("1. Leader election");
-    NodeStatus leader = DemoTimeout.await("a leader", () -> cluster.leader().map(KvNode::status));
+    NodeDetails leader = DemoTimeout.await("a leader", () -> cluster.leader().map(KvNode::status));
     say(
         "   node %s is the leader in ballot %s, elected %s after the start of the first node",
         leader.identity().node(), leader.ballot(), since(startNanos));
@@ -146,7 +146,7 @@ public final class Demo {
         "   longest time without an acknowledgement: %d ms, during the election",
         load.longestGap().toMillis());
     say("   %s", load.failureSummary());
-    NodeStatus leader = DemoTimeout.await("a leader", () -> cluster.leader().map(KvNode::status));
+    NodeDetails leader = DemoTimeout.await("a leader", () -> cluster.leader().map(KvNode::status));
     say("   node %s is the new leader, in ballot %s", leader.identity().node(), leader.ballot());
   }
 

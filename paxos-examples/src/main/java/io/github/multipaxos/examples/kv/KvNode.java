@@ -4,8 +4,8 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeListener;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
@@ -163,7 +163,7 @@ public final class KvNode implements KvStore, AutoCloseable {
       return node.changeMembers(change)
           .thenApply(members -> Replies.OK)
           .completeOnTimeout(WAITING, timeout.toMillis() * 9 / 10, TimeUnit.MILLISECONDS)
-          .thenApply(reply -> reply == WAITING ? waiting(node.status()) : reply);
+          .thenApply(reply -> reply == WAITING ? waiting(node.details()) : reply);
     } catch (IllegalArgumentException e) {
       return CompletableFuture.failedFuture(
           new RejectedException(ErrorCodes.MEMBERS_UNCHANGED, e.getMessage()));
@@ -171,7 +171,7 @@ public final class KvNode implements KvStore, AutoCloseable {
   }
 
   /** Names the members for which a change waits. All of them vote at the same time. */
-  private static Reply waiting(NodeStatus status) {
+  private static Reply waiting(NodeDetails status) {
     if (status.leader().isEmpty()) {
       return new Reply.Status(
           "WAITING for a leader, which may still carry out the change: "
@@ -195,7 +195,7 @@ public final class KvNode implements KvStore, AutoCloseable {
   public CompletableFuture<ReplicaReport> report() {
     return summary()
         .exceptionally(failure -> noKeys(failure))
-        .thenApply(summary -> new ReplicaReport(node.status(), members, summary));
+        .thenApply(summary -> new ReplicaReport(node.details(), members, summary));
   }
 
   /** Returns the summary of a witness, which can report its status but has no state. */
@@ -205,7 +205,7 @@ public final class KvNode implements KvStore, AutoCloseable {
     if (!isWitness) {
       throw new CompletionException(failure);
     }
-    return new StateSummary(node.status().appliedSlot(), "none-witness", 0, 0);
+    return new StateSummary(node.details().appliedSlot(), "none-witness", 0, 0);
   }
 
   /** Summarizes the state of this replica, which may be behind the other replicas. */
@@ -234,8 +234,8 @@ public final class KvNode implements KvStore, AutoCloseable {
   }
 
   /** Returns the current status of the node. */
-  public NodeStatus status() {
-    return node.status();
+  public NodeDetails status() {
+    return node.details();
   }
 
   @Override

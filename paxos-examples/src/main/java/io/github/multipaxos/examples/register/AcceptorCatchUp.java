@@ -31,13 +31,13 @@ final class AcceptorCatchUp implements Story {
       printer.expect(node, KEYS.get(i), node.decide(KEYS.get(i), VALUES.get(i)), VALUES.get(i));
     }
 
-    long target = cluster.leader().register().status().chosenSlot();
+    long target = cluster.leader().register().details().chosenSlot();
     StoryNode restarted = cluster.start(killed.id());
     printer.say("%s restarts and fetches the missing slots from the others.", restarted);
     StoryTimeout.await(
         restarted + " to learn slot " + target,
         () ->
-            Optional.of(restarted.register().status().appliedSlot())
+            Optional.of(restarted.register().details().appliedSlot())
                 .filter(slot -> slot >= target));
     for (int i = 0; i < KEYS.size(); i++) {
       printer.expect(restarted, KEYS.get(i), restarted.read(KEYS.get(i)), VALUES.get(i));

@@ -94,13 +94,13 @@ final class StoryCluster implements AutoCloseable {
 
   private Optional<StoryNode> leaderOfAll() {
     return up.values().stream()
-        .filter(node -> node.register().status().role() == Role.LEADER)
+        .filter(node -> node.register().details().role() == Role.LEADER)
         .filter(leader -> up.values().stream().allMatch(node -> follows(node, leader)))
         .findFirst();
   }
 
   private static boolean follows(StoryNode node, StoryNode leader) {
-    return node.register().status().leader().equals(Optional.of(leader.id()));
+    return node.register().details().leader().equals(Optional.of(leader.id()));
   }
 
   @Override

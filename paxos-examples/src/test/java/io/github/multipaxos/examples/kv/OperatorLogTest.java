@@ -153,10 +153,10 @@ class OperatorLogTest {
   void namesTheMembersThatAFirstStartWaitsFor() throws IOException {
     String members = "1=memory:1,2=memory:2,3=memory:3";
     try (PaxosNode<Long, Long> node = node(members, at -> {}).start()) {
-      assertThat(node.status().awaited()).hasSize(2);
+      assertThat(node.details().awaited()).hasSize(2);
       awaitLine(
           "waiting for peers to confirm the new data directory",
-          "missing=" + node.status().awaited());
+          "missing=" + node.details().awaited());
     }
   }
 }

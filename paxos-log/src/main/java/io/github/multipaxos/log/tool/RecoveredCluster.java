@@ -5,7 +5,7 @@ import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.Decree;
-import io.github.multipaxos.node.state.RecordedKind;
+import io.github.multipaxos.node.guard.RecordedKind;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.BufferedOutputStream;

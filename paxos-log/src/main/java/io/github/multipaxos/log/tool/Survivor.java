@@ -22,7 +22,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
-import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.node.identity.VoterDirectories;
 import io.github.multipaxos.node.state.BackupContent;
 import io.github.multipaxos.node.state.SnapshotPreamble;
 import io.github.multipaxos.protocol.slots.RecoveredState;

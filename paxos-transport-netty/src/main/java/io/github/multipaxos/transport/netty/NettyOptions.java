@@ -13,33 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a transport. Immutable, and checked at creation. The defaults suit a local
  * network.
- *
- * @param maxFrameBytes the maximum size of a message, sent or received
- * @param outboundBytes how many bytes of messages may be queued for one peer
- * @param connectTimeout how long a connection attempt may take
- * @param handshakeTimeout how long a new connection may take to complete its handshake
- * @param minReconnect the delay after the first failed connection attempt
- * @param maxReconnect the maximum delay between attempts; the delay doubles with each attempt
- * @param keepAlive how long a connection may be idle before it sends a keep-alive frame
- * @param silenceTimeout how long a peer may send nothing before its connection is closed
- * @param spin how long the event loop polls for work before it sleeps
- * @param listen the address to listen on; if empty, the default described at {@link Builder#listen}
- * @param tls encrypts and authenticates connections; if empty, they are plain text
- * @param trustedNetwork whether plain-text connections may come from other machines
  */
-public record NettyOptions(
-    int maxFrameBytes,
-    long outboundBytes,
-    Duration connectTimeout,
-    Duration handshakeTimeout,
-    Duration minReconnect,
-    Duration maxReconnect,
-    Duration keepAlive,
-    Duration silenceTimeout,
-    Duration spin,
-    Optional<InetSocketAddress> listen,
-    Optional<Tls> tls,
-    boolean trustedNetwork) {
+public final class NettyOptions {
 
   private static final Duration MAX_SPIN = Duration.ofMillis(100);
   private static final Duration MAX_RECONNECT = Duration.ofMillis(500);
@@ -48,11 +23,32 @@ public record NettyOptions(
     AllocatorEvents.disableInDeployments();
   }
 
-  /**
-   * Checks that each size and timeout is in its range, and that they are consistent with each
-   * other.
-   */
-  public NettyOptions {
+  private final int maxFrameBytes;
+  private final long outboundBytes;
+  private final Duration connectTimeout;
+  private final Duration handshakeTimeout;
+  private final Duration minReconnect;
+  private final Duration maxReconnect;
+  private final Duration keepAlive;
+  private final Duration silenceTimeout;
+  private final Duration spin;
+  private final Optional<InetSocketAddress> listen;
+  private final Optional<Tls> tls;
+  private final boolean trustedNetwork;
+
+  private NettyOptions(
+      int maxFrameBytes,
+      long outboundBytes,
+      Duration connectTimeout,
+      Duration handshakeTimeout,
+      Duration minReconnect,
+      Duration maxReconnect,
+      Duration keepAlive,
+      Duration silenceTimeout,
+      Duration spin,
+      Optional<InetSocketAddress> listen,
+      Optional<Tls> tls,
+      boolean trustedNetwork) {
     require(
         maxFrameBytes >= 1 << 16 && maxFrameBytes <= 1 << 30,
         "maxFrameBytes must be 65536 to 1073741824, was " + maxFrameBytes);
@@ -75,6 +71,106 @@ public record NettyOptions(
     require(
         !spin.isNegative() && spin.compareTo(MAX_SPIN) <= 0,
         "spin must be 0 to 100 ms, was " + spin);
+    this.maxFrameBytes = maxFrameBytes;
+    this.outboundBytes = outboundBytes;
+    this.connectTimeout = connectTimeout;
+    this.handshakeTimeout = handshakeTimeout;
+    this.minReconnect = minReconnect;
+    this.maxReconnect = maxReconnect;
+    this.keepAlive = keepAlive;
+    this.silenceTimeout = silenceTimeout;
+    this.spin = spin;
+    this.listen = listen;
+    this.tls = tls;
+    this.trustedNetwork = trustedNetwork;
+  }
+
+  /** Returns the maximum size of a message, sent or received. */
+  public int maxFrameBytes() {
+    return maxFrameBytes;
+  }
+
+  /** Returns how many bytes of messages may be queued for one peer. */
+  public long outboundBytes() {
+    return outboundBytes;
+  }
+
+  /** Returns how long a connection attempt may take. */
+  public Duration connectTimeout() {
+    return connectTimeout;
+  }
+
+  /** Returns how long a new connection may take to complete its handshake. */
+  public Duration handshakeTimeout() {
+    return handshakeTimeout;
+  }
+
+  /** Returns the delay after the first failed connection attempt. */
+  public Duration minReconnect() {
+    return minReconnect;
+  }
+
+  /** Returns the maximum delay between attempts; the delay doubles with each attempt. */
+  public Duration maxReconnect() {
+    return maxReconnect;
+  }
+
+  /** Returns how long a connection may be idle before it sends a keep-alive frame. */
+  public Duration keepAlive() {
+    return keepAlive;
+  }
+
+  /** Returns how long a peer may send nothing before its connection is closed. */
+  public Duration silenceTimeout() {
+    return silenceTimeout;
+  }
+
+  /** Returns how long the event loop polls for work before it sleeps. */
+  public Duration spin() {
+    return spin;
+  }
+
+  /**
+   * Returns the address to listen on; if empty, the default described at {@link Builder#listen}.
+   */
+  public Optional<InetSocketAddress> listen() {
+    return listen;
+  }
+
+  /** Returns encrypts and authenticates connections; if empty, they are plain text. */
+  public Optional<Tls> tls() {
+    return tls;
+  }
+
+  /** Returns whether plain-text connections may come from other machines. */
+  public boolean trustedNetwork() {
+    return trustedNetwork;
+  }
+
+  private List<Object> values() {
+    return List.of(
+        maxFrameBytes,
+        outboundBytes,
+        connectTimeout,
+        handshakeTimeout,
+        minReconnect,
+        maxReconnect,
+        keepAlive,
+        silenceTimeout,
+        spin,
+        listen,
+        tls,
+        trustedNetwork);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NettyOptions that && values().equals(that.values());
+  }
+
+  @Override
+  public int hashCode() {
+    return values().hashCode();
   }
 
   private static void requirePositive(String name, Duration value) {

@@ -111,49 +111,12 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
   }
 
   /**
-   * Applies a command once for an idempotency key, whichever process sends it. A repeat gets the
-   * first result, refusal or {@code APPLY_FAILED}, so it is safe after an unknown outcome. Another
-   * command with the same key does not run, and has an unknown outcome with the code {@code
-   * KEY_USED}. The first one may have been the same operation, so do not send it with a new key. A
-   * refusal {@linkplain RefusedException#withRetryAfter with a pause} is not stored, so a repeat
-   * runs the command again.
-   *
-   * <p>A command that was rejected, or was refused by a validator or an authorizer, stores nothing,
-   * so its repeat is a normal run.
-   *
-   * <p>A result can be lost, although its command still never runs twice. The repeat then fails
-   * with {@code RESULT_LOST}. That happens if the result is larger than {@code
-   * SessionLimits.maxResultBytes}, if a later release cannot read it, and after an erasure. An
-   * erased refusal keeps its code.
-   *
-   * <p>The status shows the keys as the tables {@code paxos:used}, {@code paxos:expiring} and
-   * {@code paxos:outcomes}. A full cluster still answers repeats, but takes a new key only for a
-   * command that shrinks your own tables or is urgent.
-   *
-   * <p>Validators, authorizers and the state machine see only the command. The log has the key
-   * itself, and the state has only hashes of the key and the command.
-   *
-   * <p>A class that decorates a client must forward this method, because its default throws.
-   *
-   * @param key 1 to 255 characters. All clients of a group share the keys, so let it begin with the
-   *     tenant, and make the rest random
-   * @param retention for how long after its first use the cluster knows the key; at most 30 days
-   */
-  default <T extends @Nullable Object> CompletableFuture<T> call(
-      String key, Duration retention, Command<?, T> command) {
-    throw new UnsupportedOperationException(
-        getClass().getName()
-            + " cannot send an idempotency key; let it forward call(key, retention, command) to the client that it wraps");
-  }
-
-  /**
    * Runs a linearizable query with the {@linkplain ClientOptions#timeout default timeout}, and
    * returns its own type of result.
    */
   @SuppressWarnings("overloads") // a request is never a lambda
   default <T extends @Nullable Object> CompletableFuture<T> call(Query<?, T> query) {
-    CompletableFuture<Answer<T>> answer =
-        call(Consistency.LINEARIZABLE, query, options().timeout());
+    CompletableFuture<Answer<T>> answer = call(query, CallOptions.defaults());
     CompletableFuture<T> value = answer.newIncompleteFuture(); // thenApply would wrap a failure.
     var unused =
         answer.handle(
@@ -165,14 +128,28 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
     return value;
   }
 
+  /** Applies a command like {@link #call(Command)}, with an idempotency key or another timeout. */
+  @SuppressWarnings("overloads") // a request is never a lambda
+  <T extends @Nullable Object> CompletableFuture<T> call(
+      Command<?, T> command, CallOptions options);
+
   /**
-   * Runs a query like {@link #query(Consistency, Object, Duration)}, and returns its own type of
-   * result.
+   * Runs a query like {@link #call(Query)}, with another consistency or timeout. The answer also
+   * has its slot, after which a {@link #watch} can begin. A query with an idempotency key is
+   * refused.
    */
-  @SuppressWarnings("unchecked") // the members have checked that the query returns a T
+  // The members have checked that the query returns a T. A request is never a lambda.
+  @SuppressWarnings({"unchecked", "overloads"})
   default <T extends @Nullable Object> CompletableFuture<Answer<T>> call(
-      Consistency level, Query<?, T> query, Duration timeout) {
-    return (CompletableFuture<Answer<T>>) (CompletableFuture<?>) query(level, (C) query, timeout);
+      Query<?, T> query, CallOptions options) {
+    if (options.key().isPresent()) {
+      return CompletableFuture.failedFuture(
+          RefusedException.invalid(
+              "a query changes nothing, so it takes no idempotency key; remove withKey(…)"));
+    }
+    Duration timeout = options.timeout().orElse(options().timeout());
+    return (CompletableFuture<Answer<T>>)
+        (CompletableFuture<?>) query(options.consistency(), (C) query, timeout);
   }
 
   /**

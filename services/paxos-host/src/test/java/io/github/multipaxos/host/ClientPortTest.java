@@ -179,7 +179,7 @@ class ClientPortTest {
     other.exec("x").join();
 
     var unusedThrow = own(stopping.client(PATIENT)).exec("throw");
-    await().until(() -> stopping.node().status().failure().isPresent());
+    await().until(() -> stopping.node().details().failure().isPresent());
     var unusedHang = one.exec("hang");
     var unusedWaiting = other.exec("hang");
     await().until(() -> server.requestsInFlight() > 0);

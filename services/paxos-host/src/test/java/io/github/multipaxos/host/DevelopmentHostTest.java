@@ -124,7 +124,7 @@ class DevelopmentHostTest {
 
     hosts.found("main");
 
-    assertThat(hosts.node(1, "main").status().snapshotSlot()).isZero();
+    assertThat(hosts.node(1, "main").details().snapshotSlot()).isZero();
     assertThat(hosts.node(1, "main").warnings()).isEmpty();
   }
 
@@ -164,9 +164,9 @@ class DevelopmentHostTest {
     factor = 3;
     hosts.start(1, "main");
     PaxosNode<Long, Long> node = hosts.node(1, "main");
-    hosts.until(() -> node.status().failure().isPresent());
+    hosts.until(() -> node.details().failure().isPresent());
 
-    assertThat(node.status().failure().orElseThrow()).contains("delete the data directory");
+    assertThat(node.details().failure().orElseThrow()).contains("delete the data directory");
     factor = 1;
     assertThat(hosts.found("main").plus(1, "main", 1)).isEqualTo(Long.MAX_VALUE / 2 + 1);
   }
@@ -223,7 +223,7 @@ class DevelopmentHostTest {
 
     hosts.start(1, "orders");
 
-    assertThat(hosts.node(1, "orders").status().identity().incarnation()).isNotZero();
+    assertThat(hosts.node(1, "orders").details().identity().incarnation()).isNotZero();
   }
 
   @Test

@@ -78,7 +78,7 @@ class FeaturesTest {
       second.whenReady().join();
       assertThat(second.read(Consistency.LINEARIZABLE, words::all).join())
           .containsExactly("a", "b", "c");
-      assertThat(second.status().snapshotSlot()).isPositive();
+      assertThat(second.details().snapshotSlot()).isPositive();
       assertThat(slot).isGreaterThanOrEqualTo(3);
     }
   }
@@ -89,12 +89,12 @@ class FeaturesTest {
     try (VirtualHosts hosts = new VirtualHosts(root, 2)) {
       hosts.driver.serveAt(Levels.upTo(next));
       hosts.found("main a", "upgrade-delay=0");
-      assertThat(hosts.node(1, "a").status().members().versions().level()).isLessThan(next);
+      assertThat(hosts.node(1, "a").details().members().versions().level()).isLessThan(next);
       for (String group : List.of("main", "a")) {
         hosts.until(
             () ->
                 List.of(1, 2).stream()
-                    .map(it -> hosts.node(it, group).status().supported().values())
+                    .map(it -> hosts.node(it, group).details().supported().values())
                     .anyMatch(
                         all -> all.size() == 2 && all.stream().allMatch(it -> it.level() == next)));
       }
@@ -102,7 +102,7 @@ class FeaturesTest {
       hosts.change(1, to -> to.upgrade());
 
       assertThat(hosts.host(1).groups().values())
-          .extracting(it -> it.status().members().versions().level())
+          .extracting(it -> it.details().members().versions().level())
           .containsExactly(next, next);
     }
   }

@@ -3,12 +3,13 @@ package io.github.multipaxos.host;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.disk.HostDirectory.Exchange;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ class FleetGuardsTest {
   @Test
   void keepsALogThatWasFilledAfterItHadDecidedToStartOver() throws IOException {
     try (VirtualFleet fleet = found(3, "main")) {
-      Identity replica = fleet.node(3, "main").status().identity();
+      Identity replica = fleet.node(3, "main").details().identity();
       fleet.stop(3);
       Files.writeString(
           fleet.data(3).resolve("host/main.anew"),
@@ -73,7 +74,7 @@ class FleetGuardsTest {
       fleet.startAll();
 
       assertThat(fleet.data(3).resolve("host/main.anew")).doesNotExist();
-      assertThat(fleet.node(3, "main").status().identity().incarnation())
+      assertThat(fleet.node(3, "main").details().identity().incarnation())
           .isEqualTo(replica.incarnation());
     }
   }
@@ -82,7 +83,7 @@ class FleetGuardsTest {
   void keepsALogThatHasGainedStateSinceALeaderProvedItRemoved() throws IOException {
     try (VirtualFleet fleet = found(3, "main")) {
       fleet.plus(3, "main", 7);
-      Identity replica = fleet.node(3, "main").status().identity();
+      Identity replica = fleet.node(3, "main").details().identity();
       fleet.stop(3);
       Files.writeString(
           fleet.data(3).resolve("host/main.anew"),
@@ -101,7 +102,7 @@ class FleetGuardsTest {
   void keepsSuchALogOnAHostWithAListOfMembersToo() throws IOException {
     try (TestHosts hosts = new VirtualHosts(root, 1).found("main")) {
       hosts.plus(1, "main", 7);
-      Identity replica = hosts.node(1, "main").status().identity();
+      Identity replica = hosts.node(1, "main").details().identity();
       hosts.stop(1);
       Files.writeString(
           hosts.data(1).resolve("host/main.anew"),
@@ -142,7 +143,8 @@ class FleetGuardsTest {
     try (VirtualFleet fleet = found(5, "main", "orders")) {
       fleet.detach(3);
       fleet.startPod(3, List.of("orders"));
-      fleet.driver.await(() -> !HostedGroup.isWaiting(fleet.node(3, "orders").status()));
+      fleet.driver.await(
+          () -> !HostedGroup.isWaiting(NodeHandle.of(fleet.node(3, "orders")).status()));
       fleet.crash(3);
 
       // A replacement would be promoted on its own, but a new host waits for the other joiner.
@@ -150,7 +152,7 @@ class FleetGuardsTest {
       fleet.startPod(6, fleet.groups);
       fleet.pass(ofSeconds(20));
 
-      assertThat(fleet.node(6, "orders").status().members().all(Kind.JOINING)).hasSize(2);
+      assertThat(fleet.node(6, "orders").details().members().all(Kind.JOINING)).hasSize(2);
       assertThat(fleet.node(6, "main").whenReady()).isCompleted();
       assertThat(fleet.node(6, "main").details().health().isReady()).isFalse();
     }
@@ -161,7 +163,7 @@ class FleetGuardsTest {
     try (VirtualFleet fleet = found(3, "main")) {
       fleet.detach(3);
       fleet.startAll();
-      fleet.driver.await(() -> votes(fleet.node(3, "main").status()));
+      fleet.driver.await(() -> votes(NodeHandle.of(fleet.node(3, "main")).status()));
 
       fleet.site.isolated().add(NodeId.of(3));
       fleet.pass(ofSeconds(5));

@@ -2,12 +2,13 @@ package io.github.multipaxos.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -150,7 +151,7 @@ class FleetSimulationTest {
       fleet.scale(3);
       fleet.complete().scale(random.pick(List.of(3, 5, 7)));
       fleet.complete().plus(1, "main", EARLIER);
-      earlierCluster = fleet.node(1, "main").status().members().clusterId();
+      earlierCluster = fleet.node(1, "main").details().members().clusterId();
       for (int id : fleet.pods()) {
         detached.add(new Detached(id, -id, fleet.detach(id)));
       }
@@ -214,7 +215,10 @@ class FleetSimulationTest {
 
     private void observe() {
       for (int id : fleet.running()) {
-        fleet.host(id).groups().forEach((group, node) -> observe(id, group, node.status()));
+        fleet
+            .host(id)
+            .groups()
+            .forEach((group, node) -> observe(id, group, NodeHandle.of(node).status()));
       }
     }
 
@@ -324,7 +328,7 @@ class FleetSimulationTest {
       if (fleet.host(id) != null && fleet.node(id, group) != null) {
         History history = groups.get(group);
         long bit = history.proposed + 1;
-        long epoch = fleet.node(id, group).status().members().epoch();
+        long epoch = fleet.node(id, group).details().members().epoch();
         history.proposed |= bit;
         var unused =
             fleet
@@ -375,7 +379,7 @@ class FleetSimulationTest {
       for (int id : fleet.pods()) {
         assertThat(fleet.host(id).groups().values())
             .as("the groups of host %d on an empty volume", id)
-            .allMatch(it -> HostedGroup.isEmpty(it.status()));
+            .allMatch(it -> HostedGroup.isEmpty(NodeHandle.of(it).status()));
       }
       for (int id : fleet.pods()) {
         fleet.attach(id, away.get(id));
@@ -389,12 +393,12 @@ class FleetSimulationTest {
       assertThat(
               fleet.pods().stream()
                   .filter(fleet::isReady)
-                  .map(it -> fleet.node(it, "main").status().members().clusterId())
+                  .map(it -> fleet.node(it, "main").details().members().clusterId())
                   .distinct())
           .as("the clusters of the hosts that are ready")
           .hasSizeLessThan(2);
       for (int id : fleet.pods()) {
-        NodeStatus status = fleet.node(id, "main").status();
+        NodeStatus status = NodeHandle.of(fleet.node(id, "main")).status();
         boolean mayHaveJoinedIt =
             hasEarlierLed && HostedGroup.isEmpty(status) && status.members().lastId() == 0;
         if (isEarlier(id, status) || mayHaveJoinedIt) {

@@ -15,6 +15,7 @@ import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,11 +55,11 @@ class FleetTest {
   }
 
   private int idOf(int host, String group) {
-    return fleet.node(host, group).status().identity().node().value();
+    return fleet.node(host, group).details().identity().node().value();
   }
 
   private boolean isJoining(int host) {
-    return fleet.node(1, "main").status().members().all(Kind.JOINING).stream()
+    return fleet.node(1, "main").details().members().all(Kind.JOINING).stream()
         .anyMatch(it -> PaxosHost.hostOf(it) == host);
   }
 
@@ -205,9 +206,9 @@ class FleetTest {
     CompletableFuture<Long> write = fleet.node(1, "main").propose(7L, ofMinutes(5));
     fleet.driver.await(() -> fleet.pods().stream().allMatch(it -> hasReplica(it, "main")));
     fleet.site.isolated().add(NodeId.of(2));
-    fleet.driver.await(() -> fleet.node(1, "main").status().connected().get(NodeId.of(3)));
-    assertThat(fleet.node(2, "main").status().awaited()).isNotEmpty();
-    long first = fleet.node(1, "main").status().identity().incarnation();
+    fleet.driver.await(() -> fleet.node(1, "main").details().connected().get(NodeId.of(3)));
+    assertThat(fleet.node(2, "main").details().awaited()).isNotEmpty();
+    long first = fleet.node(1, "main").details().identity().incarnation();
     fleet.detach(3);
     fleet.site.isolated().clear();
 
@@ -215,7 +216,7 @@ class FleetTest {
 
     assertIntact();
     assertThat(write).isCompletedWithValue(7L);
-    assertThat(fleet.node(1, "main").status().identity().incarnation()).isNotEqualTo(first);
+    assertThat(fleet.node(1, "main").details().identity().incarnation()).isNotEqualTo(first);
     assertThat(fleet.voters(1, "main")).containsExactly(1, 2, 3);
     assertThat(fleet.restarts).isEmpty();
   }
@@ -270,7 +271,7 @@ class FleetTest {
     found(3, "main");
     fleet.detach(1);
     fleet.startAll();
-    fleet.driver.await(() -> fleet.node(1, "main").status().members().members().size() == 4);
+    fleet.driver.await(() -> fleet.node(1, "main").details().members().members().size() == 4);
 
     fleet.stop(2);
     fleet.stop(3);
@@ -298,7 +299,7 @@ class FleetTest {
   private List<Integer> unadmitted() {
     return fleet.pods().stream()
         .filter(
-            it -> !hasReplica(it, "main") || !fleet.node(it, "main").status().awaited().isEmpty())
+            it -> !hasReplica(it, "main") || !fleet.node(it, "main").details().awaited().isEmpty())
         .toList();
   }
 
@@ -318,7 +319,7 @@ class FleetTest {
     fleet.driver.await(() -> fleet.pods().stream().allMatch(it -> hasReplica(it, "main")));
     fleet.unlinked.addAll(List.of(NodeId.of(4), NodeId.of(5)));
     fleet.pass(ofSeconds(5));
-    long first = fleet.node(1, "main").status().identity().incarnation();
+    long first = fleet.node(1, "main").details().identity().incarnation();
     fleet.stop(5);
     if (!lingers) {
       fleet.stop(4);
@@ -328,7 +329,7 @@ class FleetTest {
     fleet.until(
         () ->
             hasReplica(1, "main")
-                && fleet.node(1, "main").status().identity().incarnation() != first);
+                && fleet.node(1, "main").details().identity().incarnation() != first);
     fleet.startPod(4, fleet.groups);
     fleet.complete().plus(1, "main", 7);
 
@@ -370,7 +371,7 @@ class FleetTest {
       for (int id = 1; id <= 5; id++) {
         hosts.start(id, "main");
       }
-      hosts.until(() -> hosts.node(5, "main").status().leader().isPresent());
+      hosts.until(() -> hosts.node(5, "main").details().leader().isPresent());
       hosts.plus(1, "main", 7);
     }
     fleet = new VirtualFleet(root, 5, "main");
@@ -384,7 +385,7 @@ class FleetTest {
   }
 
   private boolean hasReplica(int host, String group) {
-    return !HostedGroup.isWaiting(fleet.node(host, group).status());
+    return !HostedGroup.isWaiting(NodeHandle.of(fleet.node(host, group)).status());
   }
 
   @Test
@@ -512,8 +513,8 @@ class FleetTest {
 
     assertThat(fleet.holdsWithin(ofSeconds(15), () -> fleet.isReady(5))).isTrue();
     fleet.pass(ofSeconds(90));
-    assertThat(fleet.node(1, "main").status().members().isChanging()).isTrue();
-    fleet.until(() -> !fleet.node(1, "main").status().members().isChanging());
+    assertThat(fleet.node(1, "main").details().members().isChanging()).isTrue();
+    fleet.until(() -> !fleet.node(1, "main").details().members().isChanging());
     assertThat(fleet.voters(1, "main")).containsExactly(1, 2, 3, 4, 10_005);
 
     fleet.startAll();
@@ -670,7 +671,7 @@ class FleetTest {
     fleet.startAll().pass(ofSeconds(30));
 
     assertThat(fleet.reasons(3)).contains("check the disk");
-    assertThat(fleet.node(1, "main").status().members().lastId()).isEqualTo(3);
+    assertThat(fleet.node(1, "main").details().members().lastId()).isEqualTo(3);
     Files.delete(obstacle);
     assertIntact();
   }
@@ -691,7 +692,7 @@ class FleetTest {
     fleet.startAll().pass(ofMinutes(1));
 
     assertThat(fleet.reasons(3)).contains("its last 3 replicas were withdrawn");
-    assertThat(fleet.node(1, "main").status().members().lastId()).isEqualTo(30_003);
+    assertThat(fleet.node(1, "main").details().members().lastId()).isEqualTo(30_003);
     Files.delete(fleet.data(3).resolve("host/main.elsewhere"));
     assertIntact();
   }

@@ -64,7 +64,7 @@ class FoundingTest {
       }
       hosts.driver.advance(Duration.ofSeconds(20));
 
-      assertThat(hosts.node(1, "a").status().chosenSlot()).isZero();
+      assertThat(hosts.node(1, "a").details().chosenSlot()).isZero();
       assertThat(hosts.foundingFile(1)).doesNotExist();
     }
   }
@@ -79,12 +79,12 @@ class FoundingTest {
 
       for (int id = 1; id <= 3; id++) {
         int host = id;
-        hosts.until(() -> hosts.node(host, "main").status().members().quorums().votes() == 4);
+        hosts.until(() -> hosts.node(host, "main").details().members().quorums().votes() == 4);
         hosts.add(id, "new");
       }
 
       hosts.until(() -> hosts.voters(2, "new").equals(List.of(1, 3, 10_002)));
-      ClusterConfiguration members = hosts.node(2, "new").status().members();
+      ClusterConfiguration members = hosts.node(2, "new").details().members();
       assertThat(members.membership().settings(NodeId.of(10_002)).isWitness()).isTrue();
       assertThat(members.membership().settings(NodeId.of(3)).weight()).isEqualTo(2);
       assertThat(members.membership().settings(NodeId.of(1)).priority()).isEqualTo(5);
@@ -99,9 +99,9 @@ class FoundingTest {
           () ->
               hosts
                   .node(2, "old")
-                  .status()
+                  .details()
                   .members()
-                  .equals(hosts.node(1, "old").status().members()));
+                  .equals(hosts.node(1, "old").details().members()));
       for (int id : List.of(1, 2)) {
         hosts.add(id, "a");
         hosts.add(id, "b");
@@ -186,9 +186,9 @@ class FoundingTest {
       hosts.start(1, "main a");
       hosts.start(2, "main a");
 
-      hosts.until(() -> hosts.node(1, "main").status().failure().isPresent());
-      assertThat(hosts.node(1, "main").status().awaited()).contains(NodeId.of(3));
-      assertThat(hosts.node(1, "main").status().chosenSlot()).isZero();
+      hosts.until(() -> hosts.node(1, "main").details().failure().isPresent());
+      assertThat(hosts.node(1, "main").details().awaited()).contains(NodeId.of(3));
+      assertThat(hosts.node(1, "main").details().chosenSlot()).isZero();
       hosts.until(() -> hosts.host(1).warnings().toString().contains("[3] have run it before"));
       assertThat(hosts.data(1).resolve("groups/a")).doesNotExist();
     }
@@ -208,7 +208,7 @@ class FoundingTest {
       lost.close(); // before the next round of its watchdog
 
       assertThat(lost.awaitStop()).get().asString().contains("knows another data directory");
-      assertThat(lost.groups().get("a").status().failure()).isPresent();
+      assertThat(lost.groups().get("a").details().failure()).isPresent();
       assertThatIOException()
           .isThrownBy(() -> hosts.start(1, ""))
           .withMessageContaining("stopped after an earlier start");

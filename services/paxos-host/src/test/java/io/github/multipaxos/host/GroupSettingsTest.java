@@ -51,7 +51,7 @@ class GroupSettingsTest {
       hosts.driver.advance(Duration.ofMillis(600));
 
       assertThat(
-              Stream.of(2, 3).filter(id -> hosts.node(id, "main").status().role() == Role.LEADER))
+              Stream.of(2, 3).filter(id -> hosts.node(id, "main").details().role() == Role.LEADER))
           .hasSize(leaders);
     }
   }

@@ -56,8 +56,8 @@ class HostFilesTest {
 
       FileTrees.delete(Files.move(orders, root.resolve("deleted")));
 
-      hosts.until(() -> hosts.node(1, "orders").status().failure().isPresent());
-      assertThat(hosts.node(1, "orders").status().failure().orElseThrow())
+      hosts.until(() -> hosts.node(1, "orders").details().failure().isPresent());
+      assertThat(hosts.node(1, "orders").details().failure().orElseThrow())
           .contains(orders + " has lost its file");
       assertThat(hosts.plus(1, "main", 1)).isOne();
       assertThat(orders).doesNotExist();

@@ -3,12 +3,13 @@ package io.github.multipaxos.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.MembershipEdit;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.RandomSource;
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -259,7 +260,7 @@ class HostSimulationTest {
         hosts
             .host(id)
             .groups()
-            .forEach((group, node) -> checkFoundedOnce(id, group, node.status()));
+            .forEach((group, node) -> checkFoundedOnce(id, group, NodeHandle.of(node).status()));
       }
     }
 
@@ -286,10 +287,10 @@ class HostSimulationTest {
           PaxosNode<Long, Long> node = hosts.node(id, group);
           hosts.driver.await(
               group + " has the voters " + ids + " on host " + id,
-              () -> hosts.voters(id, group).equals(ids) && !node.status().members().isChanging());
+              () -> hosts.voters(id, group).equals(ids) && !node.details().members().isChanging());
           // A new replica shows its voters while its host still warns of the founding.
           hosts.driver.await(
-              group + " has a leader on host " + id, () -> node.status().leader().isPresent());
+              group + " has a leader on host " + id, () -> node.details().leader().isPresent());
         }
       }
       hosts.driver.advance(Duration.ofSeconds(2)); // an idle log notes its commit index late

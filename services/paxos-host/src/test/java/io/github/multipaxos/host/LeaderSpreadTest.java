@@ -168,7 +168,7 @@ class LeaderSpreadTest {
 
   private static long led(TestHosts hosts, int id) {
     return hosts.host(id).groups().values().stream()
-        .filter(it -> it.status().role() == Role.LEADER)
+        .filter(it -> it.details().role() == Role.LEADER)
         .count();
   }
 }

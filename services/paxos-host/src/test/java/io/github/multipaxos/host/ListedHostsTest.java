@@ -44,7 +44,7 @@ class ListedHostsTest {
         hosts.until(() -> hosts.host(1).warnings().toString().contains("also on witnesses"));
         hosts.driver.advance(Duration.ofSeconds(5));
 
-        assertThat(hosts.node(1, "a").status().failure()).isPresent();
+        assertThat(hosts.node(1, "a").details().failure()).isPresent();
         assertThat(hosts.plus(1, "main", 0)).isEqualTo(7);
       }
     }
@@ -135,7 +135,7 @@ class ListedHostsTest {
       hosts.until(() -> host.warnings().toString().contains("catches up"));
 
       hosts.platformAt(hosts.address(3)).failLast(Stop.other("a bad command"));
-      hosts.until(() -> hosts.node(3, "a").status().failure().isPresent());
+      hosts.until(() -> hosts.node(3, "a").details().failure().isPresent());
 
       assertThat(HostHandle.of(host).obstacleOf("a")).isEmpty();
     }

@@ -19,7 +19,7 @@ class LostVolumeTest {
   @TempDir private Path root;
 
   private static void assertWaitsForTheFile(VirtualHosts hosts, int id, String group) {
-    assertThat(hosts.node(id, group).status().chosenSlot()).isZero();
+    assertThat(hosts.node(id, group).details().chosenSlot()).isZero();
     assertThat(hosts.node(id, group).details().health().reasons())
         .anyMatch(it -> it.contains("create the empty file " + hosts.foundingFile(id)));
   }
@@ -162,7 +162,7 @@ class LostVolumeTest {
       hosts.start(2, "main");
       hosts.change(1, to -> to.add(2, hosts.address(2)));
       var unused = hosts.node(1, "main").propose(Total.THROW);
-      hosts.until(() -> hosts.node(1, "main").status().failure().isPresent());
+      hosts.until(() -> hosts.node(1, "main").details().failure().isPresent());
 
       hosts.add(1, "new");
       hosts.add(2, "new");

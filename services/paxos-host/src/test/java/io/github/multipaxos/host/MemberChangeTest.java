@@ -32,7 +32,7 @@ class MemberChangeTest {
       hosts.start(4, SIX);
       Consumer<MembershipEdit> edit = to -> to.replace(3, 4, hosts.address(4));
       hosts.node(2, "b").close();
-      hosts.until(() -> hosts.node(1, "b").status().leader().isEmpty());
+      hosts.until(() -> hosts.node(1, "b").details().leader().isEmpty());
 
       assertThatThrownBy(() -> hosts.change(1, edit))
           .hasCauseInstanceOf(OutcomeUnknownException.class)
@@ -61,7 +61,7 @@ class MemberChangeTest {
     try (TestHosts hosts = new VirtualHosts(root, 2).found("a")) {
       Consumer<MembershipEdit> edit = to -> to.priority(1, 5);
       hosts.change(1, edit);
-      hosts.until(() -> hosts.node(1, "a").status().leader().equals(Optional.of(NodeId.of(1))));
+      hosts.until(() -> hosts.node(1, "a").details().leader().equals(Optional.of(NodeId.of(1))));
       hosts.stop(2); // host 1 takes itself for the leader for another election timeout
 
       assertThatThrownBy(hosts.host(1).changeMembers(edit)::join).hasMessageContaining("[a]");
@@ -74,14 +74,14 @@ class MemberChangeTest {
       hosts.start(3, "a");
       Consumer<MembershipEdit> edit = to -> to.addWitness(3, hosts.address(3));
       hosts.change(1, edit);
-      long epoch = hosts.node(1, "a").status().members().epoch();
-      hosts.until(() -> hosts.node(3, "a").status().ballot().epoch() == epoch);
-      hosts.until(() -> hosts.node(3, "a").status().members().epoch() == epoch);
-      hosts.until(() -> hosts.node(3, "a").status().leader().isPresent());
+      long epoch = hosts.node(1, "a").details().members().epoch();
+      hosts.until(() -> hosts.node(3, "a").details().ballot().epoch() == epoch);
+      hosts.until(() -> hosts.node(3, "a").details().members().epoch() == epoch);
+      hosts.until(() -> hosts.node(3, "a").details().leader().isPresent());
 
       hosts.change(3, edit);
 
-      assertThat(hosts.node(3, "a").status().members().epoch()).isEqualTo(epoch + 1);
+      assertThat(hosts.node(3, "a").details().members().epoch()).isEqualTo(epoch + 1);
     }
   }
 
@@ -94,7 +94,7 @@ class MemberChangeTest {
         hosts.node(1, "x").close();
       }
       CompletableFuture<Void> change = hosts.host(1).changeMembers(edit);
-      hosts.until(() -> hosts.node(1, "a").status().members().isChanging());
+      hosts.until(() -> hosts.node(1, "a").details().members().isChanging());
       hosts.add(1, "x");
       hosts.plus(1, "x", 7);
       hosts.start(2, "main a");
@@ -119,7 +119,7 @@ class MemberChangeTest {
       hosts.until(
           () ->
               hosts.host(1).groups().values().stream()
-                      .filter(it -> it.status().members().isChanging())
+                      .filter(it -> it.details().members().isChanging())
                       .count()
                   == 4);
       hosts.start(4, SIX);
@@ -157,7 +157,7 @@ class MemberChangeTest {
 
       hosts.add(2, "c");
 
-      assertThat(hosts.node(2, "c").status().members().members()).isEmpty();
+      assertThat(hosts.node(2, "c").details().members().members()).isEmpty();
     }
   }
 

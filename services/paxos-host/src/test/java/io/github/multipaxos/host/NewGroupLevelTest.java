@@ -31,7 +31,7 @@ class NewGroupLevelTest {
   }
 
   private int levelOf(String group) {
-    return hosts.node(1, group).status().members().versions().level();
+    return hosts.node(1, group).details().members().versions().level();
   }
 
   /** Restarts the hosts with a release that has one more level. */

@@ -8,6 +8,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.spi.DurableLog;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -89,7 +90,7 @@ class ParallelStartTest {
 
       hosts.add(1, "new");
       hosts.start(3, "new");
-      hosts.until(() -> !HostedGroup.isWaiting(hosts.node(1, "new").status()));
+      hosts.until(() -> !HostedGroup.isWaiting(NodeHandle.of(hosts.node(1, "new")).status()));
       hosts.release.complete(null);
       first.get();
 

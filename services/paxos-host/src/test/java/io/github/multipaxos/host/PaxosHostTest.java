@@ -49,7 +49,7 @@ class PaxosHostTest {
 
       assertThat(flood).anyMatch(CompletableFuture::isCompletedExceptionally);
       assertThat(hosts.host(1).isRunning()).isTrue();
-      await().until(() -> hosts.node(1, "throws").status().failure().isPresent());
+      await().until(() -> hosts.node(1, "throws").details().failure().isPresent());
       assertThatIllegalStateException().isThrownBy(() -> hosts.add(1, "throws"));
       hosts.release.complete(null);
       assertThat(hosts.plus(2, "hangs", 1)).isEqualTo(1);

@@ -14,6 +14,7 @@ import io.github.multipaxos.host.disk.Volumes;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -114,7 +115,7 @@ class StuckFleetTest {
     fleet.startAll().complete().attach(3, old);
     fleet.startAll().pass(ofMinutes(3));
 
-    assertThat(fleet.node(1, "main").status().members().lastId())
+    assertThat(fleet.node(1, "main").details().members().lastId())
         .as("restarts=%d %s", fleet.restarts.size(), fleet.restarts.stream().findFirst())
         .isLessThanOrEqualTo(20_003);
   }
@@ -126,7 +127,7 @@ class StuckFleetTest {
     fleet.startAll().complete().plus(1, "main", 7);
     Path old = fleet.detach(3);
     fleet.startAll().complete();
-    int leader = PaxosHost.hostOf(fleet.node(1, "main").status().leader().orElseThrow());
+    int leader = PaxosHost.hostOf(fleet.node(1, "main").details().leader().orElseThrow());
     fleet.node(leader, "main").transferLeadership(NodeId.of(5)).join();
     fleet.resize(3);
     fleet.attach(3, old);
@@ -143,9 +144,9 @@ class StuckFleetTest {
     paused.forEach(it -> fleet.node(1, it).changeMembers(to -> to.quorums(3, 2)).join());
     fleet.pass(ofSeconds(3));
     fleet.until(
-        () -> paused.stream().allMatch(it -> fleet.node(1, it).status().leader().isPresent()));
+        () -> paused.stream().allMatch(it -> fleet.node(1, it).details().leader().isPresent()));
     for (String group : paused) {
-      NodeId leader = fleet.node(1, group).status().leader().orElseThrow();
+      NodeId leader = fleet.node(1, group).details().leader().orElseThrow();
       if (leader.value() == 3) {
         fleet.node(3, group).transferLeadership(NodeId.of(1)).join();
       }
@@ -186,8 +187,8 @@ class StuckFleetTest {
     fleet.driver.await(
         () ->
             fleet.pods().stream()
-                .allMatch(it -> fleet.node(it, "main").status().connected().containsValue(true)));
-    fleet.driver.await(() -> fleet.node(1, "main").status().awaited().isEmpty());
+                .allMatch(it -> fleet.node(it, "main").details().connected().containsValue(true)));
+    fleet.driver.await(() -> fleet.node(1, "main").details().awaited().isEmpty());
 
     fleet.attach(3, old);
     fleet.startAll();
@@ -285,9 +286,10 @@ class StuckFleetTest {
     fleet.driver.await(
         () ->
             fleet.pods().stream()
-                .noneMatch(it -> HostedGroup.isWaiting(fleet.node(it, "main").status())));
+                .noneMatch(
+                    it -> HostedGroup.isWaiting(NodeHandle.of(fleet.node(it, "main")).status())));
     fleet.site.isolated().add(NodeId.of(2));
-    fleet.driver.await(() -> fleet.node(1, "main").status().connected().get(NodeId.of(3)));
+    fleet.driver.await(() -> fleet.node(1, "main").details().connected().get(NodeId.of(3)));
     fleet.detach(3);
     fleet.site.isolated().clear();
     fleet.startAll();
@@ -299,7 +301,7 @@ class StuckFleetTest {
       fleet.startPod(1, List.of());
       PaxosNode<Long, Long> node = withStore(fleet, 1, "main");
       fleet.driver.advance(ofSeconds(15));
-      assertThat(node.status().failure()).isEmpty();
+      assertThat(node.details().failure()).isEmpty();
     }
     assertThat(root.resolve(".store-1.retired/CURRENT")).exists();
   }
@@ -318,7 +320,7 @@ class StuckFleetTest {
       hosts.start(4, "main");
       PaxosNode<Long, Long> node = withStore(hosts, 4, "a");
       hosts.driver.advance(ofSeconds(5));
-      assertThat(node.status().failure()).isEmpty();
+      assertThat(node.details().failure()).isEmpty();
     }
   }
 

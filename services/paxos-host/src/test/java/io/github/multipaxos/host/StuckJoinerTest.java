@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -135,7 +136,7 @@ class StuckJoinerTest {
   }
 
   private NodeStatus status(int id) {
-    return nodes.get(id).status();
+    return NodeHandle.of(nodes.get(id)).status();
   }
 
   private String warningsOfLeader() {

@@ -161,7 +161,7 @@ class TestHosts implements AutoCloseable {
 
   /** Returns the voters of a group, as a host knows them. */
   List<Integer> voters(int id, String group) {
-    return node(id, group).status().members().membership().voters().stream()
+    return node(id, group).details().members().membership().voters().stream()
         .map(NodeId::value)
         .toList();
   }

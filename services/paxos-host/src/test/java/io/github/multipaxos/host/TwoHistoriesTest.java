@@ -12,6 +12,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ class TwoHistoriesTest {
       for (String group : fleet.groups) {
         PaxosNode<Long, Long> node = fleet.node(id, group);
         assertThat(fleet.reasons(id)).contains("the group '" + group + "' has two histories");
-        assertThat(node.status().leader()).as("they keep voting").isPresent();
+        assertThat(node.details().leader()).as("they keep voting").isPresent();
         assertThat(node.details().warnings())
             .extracting(NodeWarning::code)
             .contains(NodeWarning.TWO_HISTORIES);
@@ -195,7 +196,7 @@ class TwoHistoriesTest {
     fleet.site.isolated().add(NodeId.of(1));
     fleet.scale(3);
     fleet.until(() -> fleet.isReady(2) && fleet.isReady(3));
-    int follower = 5 - PaxosHost.hostOf(fleet.node(2, "main").status().leader().orElseThrow());
+    int follower = 5 - PaxosHost.hostOf(fleet.node(2, "main").details().leader().orElseThrow());
 
     fleet.unlinked.addAll(List.of(NodeId.of(1), NodeId.of(follower)));
     fleet.site.isolated().clear();
@@ -241,7 +242,8 @@ class TwoHistoriesTest {
     fleet.driver.await(
         () ->
             fleet.pods().stream()
-                .noneMatch(it -> HostedGroup.isWaiting(fleet.node(it, "main").status())));
+                .noneMatch(
+                    it -> HostedGroup.isWaiting(NodeHandle.of(fleet.node(it, "main")).status())));
 
     fleet.startPod(4, fleet.groups);
     fleet.pass(ofMinutes(1));

@@ -2,13 +2,14 @@ package io.github.multipaxos.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.disk.Volumes;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.host.options.ReplicaIds;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
@@ -189,7 +190,7 @@ final class VirtualFleet extends VirtualHosts {
               .or(
                   () ->
                       host(id).groups().values().stream()
-                          .flatMap(it -> it.status().failure().stream())
+                          .flatMap(it -> it.details().failure().stream())
                           .findFirst())
               .orElse(null);
       if (why != null) {
@@ -213,7 +214,7 @@ final class VirtualFleet extends VirtualHosts {
 
   private void check() {
     for (int id : running()) {
-      host(id).groups().forEach((group, node) -> check(group, node.status()));
+      host(id).groups().forEach((group, node) -> check(group, NodeHandle.of(node).status()));
     }
   }
 
@@ -250,7 +251,7 @@ final class VirtualFleet extends VirtualHosts {
         return false;
       }
       for (PaxosNode<?, ?> node : host(id).groups().values()) {
-        ClusterConfiguration now = node.status().members();
+        ClusterConfiguration now = node.details().members();
         List<Integer> hosts =
             now.members().keySet().stream().map(PaxosHost::hostOf).sorted().toList();
         if (now.isChanging() || !hosts.equals(pods())) {
@@ -284,9 +285,9 @@ final class VirtualFleet extends VirtualHosts {
                       "%s %s %s: %s%n"
                           .formatted(
                               group,
-                              node.status().identity().node(),
-                              node.status().role(),
-                              node.status().members().members().keySet())));
+                              node.details().identity().node(),
+                              node.details().role(),
+                              node.details().members().members().keySet())));
       text.append(reasons(id)).append('\n');
     }
     return text.toString();

@@ -5,9 +5,10 @@ import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.host.platform.HostClock;
 import io.github.multipaxos.host.run.HostBuilder;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import io.github.multipaxos.testkit.simulation.wire.HostNetwork;
 import io.github.multipaxos.testkit.simulation.wire.StreamNetwork;
 import java.io.IOException;
@@ -114,7 +115,7 @@ class VirtualHosts extends TestHosts implements HostClock {
   @Override
   PaxosNode<Long, Long> add(int id, String group) throws IOException {
     PaxosNode<Long, Long> node = super.add(id, group);
-    if (HostedGroup.isEmpty(node.status())) {
+    if (HostedGroup.isEmpty(NodeHandle.of(node).status())) {
       var unused = node.whenReady().thenRun(permitted::clear);
     }
     driver.advance(Duration.ofMillis(1));

@@ -5,7 +5,7 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.codec.cbor.Schema;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Cell;

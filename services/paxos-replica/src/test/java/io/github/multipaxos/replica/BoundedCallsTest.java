@@ -280,11 +280,11 @@ class BoundedCallsTest {
       try {
         assertThat(inside.join()).isCompletedExceptionally();
         assertThat(secondRun.join().getStackTrace()).as("what the watchdog would walk").hasSize(1);
-        long chosen = cluster.node(1).status().appliedSlot() + 1;
+        long chosen = cluster.node(1).details().appliedSlot() + 1;
         var unused = cluster.replica(1).propose(new byte[1]);
         Awaitility.await()
             .atMost(Duration.ofMinutes(1))
-            .until(() -> cluster.node(1).status().chosenSlot() > chosen);
+            .until(() -> cluster.node(1).details().chosenSlot() > chosen);
       } finally {
         goOn.release();
       }
@@ -337,7 +337,7 @@ class BoundedCallsTest {
       cluster.open(1000);
       var unused = List.of(cluster.propose("set"), cluster.propose("last"));
       cluster.rest(3);
-      String error = cluster.node(1).status().failure().orElseThrow();
+      String error = cluster.node(1).details().failure().orElseThrow();
       String name = error.replaceFirst("(?s).*" + beforeName + "(\\d+-\\w+-\\d+).*", "$1");
 
       cluster.start(1, Map.of("fail-calls", name));

@@ -231,7 +231,7 @@ class ChangedAnswersTest {
             });
     process.get(0).stopOn(SafetyViolation.class);
     driver.advance(Duration.ofSeconds(8));
-    String failure = endpoint.node().status().failure().orElse("");
+    String failure = endpoint.node().details().failure().orElse("");
     process.get(0).kill();
     disk.kill();
     return failure;
@@ -255,7 +255,7 @@ class ChangedAnswersTest {
     for (String release : List.of("First", "Renamed")) {
       try (var replica = Replica.start(releases.machine(release), settings)) {
         replica.whenReady().join();
-        assertThat(replica.node().status().failure()).isEmpty();
+        assertThat(replica.node().details().failure()).isEmpty();
       }
     }
   }

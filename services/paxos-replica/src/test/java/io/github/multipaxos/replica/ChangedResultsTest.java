@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.codec.DefaultValue;
 import io.github.multipaxos.codec.RemovedComponents;
@@ -256,7 +257,11 @@ class ChangedResultsTest {
   static void saveTheFirstRelease() throws IOException {
     try (var cluster = TestCluster.start(First::new)) {
       for (int repeats = 0; repeats < 2; repeats++) {
-        cluster.replica(1).client().call("key", Duration.ofDays(1), new Pay(50)).join();
+        cluster
+            .replica(1)
+            .client()
+            .call(new Pay(50), CallOptions.defaults().withKey("key", Duration.ofDays(1)))
+            .join();
       }
       cluster.propose(new Pay(0)).exceptionally(refusal -> 0L).join();
       cluster.propose(new Ship(1)).join();

@@ -80,7 +80,7 @@ class DisputedStateTest {
       cluster.restUntil(() -> isDisputed(cluster, 2));
 
       cluster.kill(1);
-      cluster.restUntil(() -> canary.node().status().role() == Role.LEADER);
+      cluster.restUntil(() -> canary.node().details().role() == Role.LEADER);
       var ofClient = canary.client().exec(new OutboxTest.Add(3, 4));
       cluster.rest();
 

@@ -9,7 +9,7 @@ import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.run.ServedMachine;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.store.Stores;
@@ -109,7 +109,7 @@ final class DrivenReplicas implements AutoCloseable {
   /** Starts a witness that joins, after killing it if it runs. */
   PaxosNode<?, ?> startWitness(int id) throws IOException {
     kill(id);
-    var witness = PaxosNode.witness().cluster(node(1).status().identity().cluster().name());
+    var witness = PaxosNode.witness().cluster(node(1).details().identity().cluster().name());
     place(id, witness);
     return witness.start();
   }
@@ -187,7 +187,7 @@ final class DrivenReplicas implements AutoCloseable {
   /** Returns why a member has not started, or has stopped by itself. */
   Optional<String> failure(int id) {
     return replicas.containsKey(id)
-        ? node(id).status().failure()
+        ? node(id).details().failure()
         : Optional.ofNullable(failedStarts.get(id));
   }
 

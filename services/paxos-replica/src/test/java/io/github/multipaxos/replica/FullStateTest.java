@@ -14,7 +14,7 @@ import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.replica.capacity.PagedHeap;
 import io.github.multipaxos.replica.capacity.ProcessHeap;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
@@ -302,10 +302,10 @@ class FullStateTest {
         cluster.node(1).snapshot().join();
         cluster.node(3).snapshot().join();
       }
-      long newest = cluster.node(1).status().appliedSlot();
+      long newest = cluster.node(1).details().appliedSlot();
 
       cluster.driver.network().healAll();
-      cluster.driver.await(() -> cluster.node(2).status().appliedSlot() >= newest);
+      cluster.driver.await(() -> cluster.node(2).details().appliedSlot() >= newest);
 
       assertThat(own).isDone();
     }
@@ -333,14 +333,14 @@ class FullStateTest {
   @Test
   void commandsThatChangeNothingAreTriedOnceAndShareSlots() {
     try (var cluster = withFullMember(1)) {
-      long before = cluster.node(1).status().appliedSlot();
+      long before = cluster.node(1).details().appliedSlot();
 
       Stream.generate(() -> cluster.propose("-none"))
           .limit(100)
           .toList()
           .forEach(CompletableFuture::join);
 
-      assertThat(cluster.node(1).status().appliedSlot() - before).isLessThan(50);
+      assertThat(cluster.node(1).details().appliedSlot() - before).isLessThan(50);
     }
   }
 

@@ -64,7 +64,7 @@ class HangingMigrationTest {
         cluster.node(1).changeMembers(MembershipEdit::upgrade).join();
 
         cluster.restUntil(() -> stall(cluster, 1).contains("has not returned"));
-        cluster.restUntil(() -> cluster.node(1).status().role() != Role.LEADER);
+        cluster.restUntil(() -> cluster.node(1).details().role() != Role.LEADER);
         cluster.rest();
 
         assertThat(stall(cluster, 1))

@@ -175,7 +175,7 @@ class HealthyClusterTest {
   void anEventThatCannotBeCopiedBecomesAGap() {
     Teams machine = new Teams();
     try (var cluster = new Replicas(1, id -> machine)) {
-      var reader = machine.feed().reader("", cluster.caughtUp(1).status().appliedSlot(), () -> {});
+      var reader = machine.feed().reader("", cluster.caughtUp(1).details().appliedSlot(), () -> {});
 
       assertThatThrownBy(() -> cluster.propose("ann"));
       cluster.propose("bob");

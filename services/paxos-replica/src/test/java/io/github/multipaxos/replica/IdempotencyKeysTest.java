@@ -8,6 +8,7 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
@@ -22,7 +23,7 @@ import io.github.multipaxos.replica.Desk.Clear;
 import io.github.multipaxos.replica.Desk.Note;
 import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.run.ServedMachine;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.retry.Failures;
@@ -388,12 +389,17 @@ class IdempotencyKeysTest {
             RemoteClient.builder(new Tidy().service()).options(patient).seeds(address).start()) {
       replica.whenReady().join();
       var greet = new Tidy.Greet("Ann ");
-      assertThat(client.call("k", DAY, greet).join()).isEqualTo("hello");
+      assertThat(client.call(greet, CallOptions.defaults().withKey("k", DAY)).join())
+          .isEqualTo("hello");
 
       Tidy.strips = true;
 
-      assertThat(Desk.codeOf(client.call("k", DAY, greet))).isEqualTo("KEY_USED");
-      assertThat(Desk.codeOf(client.call("k", DAY, new Tidy.Greet("Bob")))).isEqualTo("KEY_USED");
+      assertThat(Desk.codeOf(client.call(greet, CallOptions.defaults().withKey("k", DAY))))
+          .isEqualTo("KEY_USED");
+      assertThat(
+              Desk.codeOf(
+                  client.call(new Tidy.Greet("Bob"), CallOptions.defaults().withKey("k", DAY))))
+          .isEqualTo("KEY_USED");
     } finally {
       Tidy.strips = false;
     }
@@ -443,7 +449,12 @@ class IdempotencyKeysTest {
       Supplier<List<CompletableFuture<Note>>> all =
           () ->
               Stream.of(1, 2, 3)
-                  .map(id -> cluster.replica(id).client().call("k", DAY, new Add("a")))
+                  .map(
+                      id ->
+                          cluster
+                              .replica(id)
+                              .client()
+                              .call(new Add("a"), CallOptions.defaults().withKey("k", DAY)))
                   .toList();
 
       assertThat(all.get().stream().map(CompletableFuture::join).distinct()).hasSize(1);

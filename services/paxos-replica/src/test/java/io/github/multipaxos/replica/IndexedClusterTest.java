@@ -12,8 +12,8 @@ import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.replica.run.ServedMachine;
-import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.simulation.ModelTrees;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
@@ -164,7 +164,7 @@ class IndexedClusterTest {
       List.of("a=1", "b=1").forEach(it -> cluster.propose(it).join());
       cluster.rest(10);
 
-      assertThat(cluster.node(3).status().failure()).isPresent();
+      assertThat(cluster.node(3).details().failure()).isPresent();
       assertThat(cluster.state(2).rows()).containsOnlyKeys("a", "b");
     }
   }
@@ -229,7 +229,7 @@ class IndexedClusterTest {
       cluster.rest(10);
 
       for (int id = 1; id <= 3; id++) {
-        assertThat(cluster.node(id).status().failure()).isEmpty();
+        assertThat(cluster.node(id).details().failure()).isEmpty();
         assertThat(cluster.warnings(id)).contains(NodeWarning.UNSAFE_STATE);
         assertThatThrownBy(cluster.state(id).rows().by(valid)::size)
             .hasMessageContaining("two results");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.client.member.Authorizer;
@@ -181,23 +182,35 @@ class KeptValuesTest {
     try (var cluster = new Replicas(1, id -> new Keeper())) {
       var remote = cluster.remote(1, Authorizer.allowingAll());
       Events events = new Events();
-      remote.watch("", cluster.replica(1).node().status().appliedSlot()).subscribe(events);
+      remote.watch("", cluster.replica(1).node().details().appliedSlot()).subscribe(events);
 
       for (long seed = 0; seed < SEEDS; seed++) {
         Whole value = RandomValues.of(Whole.class, seed);
         Generate command = new Generate(seed);
         String key = "seed " + seed;
 
-        assertAlike(value, remote.call(key, DAY, command).join(), key + ", result");
-        assertAlike(value, events.all.poll(1, TimeUnit.MINUTES), key + ", event");
-        assertAlike(value, remote.call(key, DAY, command).join(), key + ", repeat");
         assertAlike(
             value,
-            cluster.replica(1).client().call(key, DAY, command).join(),
+            remote.call(command, CallOptions.defaults().withKey(key, DAY)).join(),
+            key + ", result");
+        assertAlike(value, events.all.poll(1, TimeUnit.MINUTES), key + ", event");
+        assertAlike(
+            value,
+            remote.call(command, CallOptions.defaults().withKey(key, DAY)).join(),
+            key + ", repeat");
+        assertAlike(
+            value,
+            cluster
+                .replica(1)
+                .client()
+                .call(command, CallOptions.defaults().withKey(key, DAY))
+                .join(),
             key + ", embedded repeat");
         assertAlike(value.row(), remote.call(new Get(seed)).join(), key + ", row");
         assertAlike(
-            value, remote.call("send " + key, DAY, new Send(value)).join(), key + ", command");
+            value,
+            remote.call(new Send(value), CallOptions.defaults().withKey("send " + key, DAY)).join(),
+            key + ", command");
         assertAlike(value, remote.call(new Echo(value)).join(), key + ", query");
       }
 

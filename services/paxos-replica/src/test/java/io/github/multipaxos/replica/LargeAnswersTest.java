@@ -152,7 +152,7 @@ class LargeAnswersTest {
       assertFails(client.query(3000), "TOO_LARGE");
       assertFails(client.exec(3000, patience), "RESULT_LOST");
       FirstUpdate first = new FirstUpdate();
-      client.watch("", replica.node().status().appliedSlot()).subscribe(first);
+      client.watch("", replica.node().details().appliedSlot()).subscribe(first);
       ENCODED.set(0);
       replica.propose(-10).get();
       assertThat(first.update.get(1, TimeUnit.MINUTES)).isInstanceOf(Update.Gap.class);

@@ -10,7 +10,7 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.migration.StepTrial;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
@@ -252,14 +252,14 @@ class MigrationCostTest {
             },
             lightAndHeavy(LARGE));
     long digest = digest(1);
-    long slot = cluster.node(1).status().appliedSlot();
+    long slot = cluster.node(1).details().appliedSlot();
     FeedReader<Object> events = machine(1).feed().reader("", slot, () -> {});
 
     var tried = migrator(1).tryStep(new MigrationStep(NAME, 2, 500), StepTrial.UNTIMED).join();
 
     assertThat(tried.rows()).isEqualTo(HEAVY + 3);
     assertThat(digest(1)).isEqualTo(digest);
-    assertThat(cluster.node(1).status().appliedSlot()).isEqualTo(slot);
+    assertThat(cluster.node(1).details().appliedSlot()).isEqualTo(slot);
     assertThat(migrator(1).migrations().begun()).isEmpty();
     assertThat(cluster.<State>replica(1).read(it -> it.mails.hasMigrated(2, 0L)).join()).isFalse();
     cluster.propose(1, new MigrationStep(NAME, 2, 1));
@@ -334,7 +334,7 @@ class MigrationCostTest {
               }
             });
     cluster.propose(1, new Fill(0, 20, LARGE));
-    long slot = cluster.node(1).status().appliedSlot();
+    long slot = cluster.node(1).details().appliedSlot();
     FeedReader<Object> events = machine(1).feed().reader("", slot, () -> {});
 
     assertThat(cluster.propose(1, new MigrationStep(NAME, 2, 15))).isEqualTo(15L);

@@ -381,11 +381,11 @@ class MigrationFaultsTest {
       cluster.node(2).snapshot().join();
       cluster.start(2, Fatal::new);
       cluster.rest();
-      long slot = cluster.node(2).status().appliedSlot();
+      long slot = cluster.node(2).details().appliedSlot();
 
       migrateOnce(cluster, 2);
 
-      assertThat(cluster.node(2).status().appliedSlot()).as("nothing is proposed").isEqualTo(slot);
+      assertThat(cluster.node(2).details().appliedSlot()).as("nothing is proposed").isEqualTo(slot);
       assertThat(cluster.warnings(2, NodeWarning.MIGRATION_STALLED))
           .singleElement()
           .asString()

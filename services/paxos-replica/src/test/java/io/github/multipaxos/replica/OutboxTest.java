@@ -12,9 +12,10 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.replica.outbox.Outbox;
 import io.github.multipaxos.replica.outbox.Outboxes;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;
 import java.io.IOException;
@@ -230,7 +231,9 @@ class OutboxTest {
     AtomicLong seconds = new AtomicLong();
     Outboxes outboxes = new Outboxes();
     Supplier<List<NodeWarning>> warnings =
-        () -> outboxes.warnings(Optional.of(replica(1).node().status()), List.of("State.mails"));
+        () ->
+            outboxes.warnings(
+                Optional.of(NodeHandle.of(replica(1).node()).status()), List.of("State.mails"));
     CompletableFuture<Outbox.Version<Integer>> read = new CompletableFuture<>();
     CompletableFuture<List<NodeWarning>> first = new CompletableFuture<>();
     var outbox =

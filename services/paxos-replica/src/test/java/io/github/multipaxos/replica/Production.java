@@ -95,7 +95,7 @@ final class Production extends ClusterFixture<Replica<?, ?, ?>> {
 
   /** Waits until a member has stored a digest that the majority has had since this call. */
   void awaitAgreement(int id) {
-    long slot = caughtUp(1).status().appliedSlot();
+    long slot = caughtUp(1).details().appliedSlot();
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(10))

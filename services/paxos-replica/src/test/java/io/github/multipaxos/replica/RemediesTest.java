@@ -122,8 +122,8 @@ class RemediesTest {
   private static void stopAfterACommand(DrivenReplicas cluster, int id) {
     cluster.rest();
     cluster.propose(id == 3 ? 1 : 3, "Ann");
-    long slot = cluster.node(id == 3 ? 1 : 3).status().chosenSlot();
-    cluster.driver.await(() -> cluster.node(id).status().appliedSlot() >= slot);
+    long slot = cluster.node(id == 3 ? 1 : 3).details().chosenSlot();
+    cluster.driver.await(() -> cluster.node(id).details().appliedSlot() >= slot);
     cluster.stop(id);
   }
 

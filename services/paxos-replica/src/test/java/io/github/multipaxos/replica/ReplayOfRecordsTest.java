@@ -161,7 +161,7 @@ class ReplayOfRecordsTest {
         production.node(1).changeMembers(to -> to.addWitness(3, address)).join();
         production.propose(new Fill(0, 3));
         production.awaitAgreement(3);
-        assertThat(node.status().members().members().get(NodeId.of(3)).isWitness()).isTrue();
+        assertThat(node.details().members().members().get(NodeId.of(3)).isWitness()).isTrue();
       }
       data = production.directory(3);
     }
@@ -218,7 +218,7 @@ class ReplayOfRecordsTest {
     Path data;
     try (Production production = new Production(root, 1, Squares::new)) {
       production.propose(new Fill(0, 3));
-      slot = production.caughtUp(1).status().appliedSlot();
+      slot = production.caughtUp(1).details().appliedSlot();
       data = production.directory(1);
     }
 
@@ -249,13 +249,13 @@ class ReplayOfRecordsTest {
 
     try (var cluster = TestCluster.from(backup, debugged)) {
       cluster.read(State::squares).join();
-      var ballot = cluster.replica(1).node().status().ballot();
+      var ballot = cluster.replica(1).node().details().ballot();
       var result = cluster.replica(1).propose(new Fill(0, 1), Duration.ofSeconds(2));
       Thread.sleep(3000); // the pause is the subject of the test
       resumed.countDown();
 
       assertThat(result.join()).isEqualTo(1);
-      assertThat(cluster.replica(1).node().status().ballot()).isEqualTo(ballot);
+      assertThat(cluster.replica(1).node().details().ballot()).isEqualTo(ballot);
     }
   }
 }

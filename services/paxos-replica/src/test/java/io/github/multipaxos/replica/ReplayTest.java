@@ -105,7 +105,7 @@ class ReplayTest {
       production.propose(new Deposit("bob", 30));
       backup = root.resolve("bank.backup");
       production.node(1).backup(backup).join();
-      snapshotSlot = production.node(1).status().snapshotSlot();
+      snapshotSlot = production.node(1).details().snapshotSlot();
       production.propose(HALVE);
       production.propose(new ChargeIn("bob", Duration.ofDays(1).toMillis()));
       production.awaitAgreement(1);
@@ -163,7 +163,7 @@ class ReplayTest {
       cluster.restart(1);
 
       assertThat(cluster.read(State::mails).join()).hasSize(4);
-      assertThat(cluster.replica(1).node().status().members().members().values())
+      assertThat(cluster.replica(1).node().details().members().members().values())
           .noneMatch(it -> it.address().contains("127.0.0.1"));
       assertThat(cluster.replay().state().balances())
           .containsExactly(entry("ann", 49L), entry("bob", 15L));

@@ -105,7 +105,7 @@ class ReplicaTest {
       passTime();
     }
 
-    assertThat(List.of(1, 2, 3)).allMatch(id -> cluster.node(id).status().failure().isEmpty());
+    assertThat(List.of(1, 2, 3)).allMatch(id -> cluster.node(id).details().failure().isEmpty());
   }
 
   @Test
@@ -212,7 +212,7 @@ class ReplicaTest {
 
     assertThat(first.endpoint().sessions().get()).isZero();
     int toCompare = items == 0 ? 0 : 2;
-    assertThat(first.node().status().appliedSlot()).isEqualTo(last + toCompare);
+    assertThat(first.node().details().appliedSlot()).isEqualTo(last + toCompare);
   }
 
   @ParameterizedTest
@@ -269,12 +269,12 @@ class ReplicaTest {
         .until(
             () -> {
               passTime();
-              return cluster.node(3).status().failure().isPresent();
+              return cluster.node(3).details().failure().isPresent();
             });
 
-    assertThat(cluster.node(3).status().failure().orElseThrow()).contains("in the digest");
+    assertThat(cluster.node(3).details().failure().orElseThrow()).contains("in the digest");
     assertThat(List.of(cluster.node(1), cluster.node(2)))
-        .extracting(it -> it.status().failure())
+        .extracting(it -> it.details().failure())
         .containsOnly(Optional.empty());
   }
 
@@ -291,10 +291,10 @@ class ReplicaTest {
         .until(
             () -> {
               clock.advance(Duration.ofMillis(20));
-              return cluster.node(3).status().failure().isPresent();
+              return cluster.node(3).details().failure().isPresent();
             });
 
-    assertThat(cluster.node(3).status().failure().orElseThrow()).contains("in the digest");
+    assertThat(cluster.node(3).details().failure().orElseThrow()).contains("in the digest");
   }
 
   @Test
@@ -302,7 +302,7 @@ class ReplicaTest {
     found();
     propose(new Sell("salt"));
     propose(new Shop.Fill(1_000));
-    long filled = cluster.node(1).status().appliedSlot();
+    long filled = cluster.node(1).details().appliedSlot();
     await()
         .atMost(PATIENCE)
         .until(
@@ -324,10 +324,10 @@ class ReplicaTest {
         .until(
             () -> {
               clock.advance(Duration.ofMillis(20));
-              return cluster.node(3).status().failure().isPresent();
+              return cluster.node(3).details().failure().isPresent();
             });
 
-    assertThat(cluster.node(3).status().failure().orElseThrow())
+    assertThat(cluster.node(3).details().failure().orElseThrow())
         .contains("the replay of the log gives another state")
         .containsSubsequence(
             "results clients have already received", "delete the file fact-agreed");
@@ -347,7 +347,7 @@ class ReplicaTest {
   void aSoleReplicaStopsIfItsReplayGivesAnotherState() {
     restartAloneWith(id -> new Forgetful());
 
-    assertThat(cluster.node(1).status().failure().orElseThrow())
+    assertThat(cluster.node(1).details().failure().orElseThrow())
         .contains("the replay of the log gives another state");
   }
 
@@ -368,7 +368,7 @@ class ReplicaTest {
     machines = id -> new Salted(71);
     restartAloneWith(id -> new Salted(72));
 
-    assertThat(cluster.node(1).status().failure().orElseThrow())
+    assertThat(cluster.node(1).details().failure().orElseThrow())
         .contains("the replay of the log gives another state", "digestOnlyVersion()");
   }
 
@@ -422,7 +422,7 @@ class ReplicaTest {
     for (int id = 1; id <= 3; id++) {
       Map<String, Integer> stock = cluster.member(id).read(State::stock).join();
       assertThat(stock).containsEntry("pear", counts.size());
-      assertThat(cluster.node(id).status().failure()).isEmpty();
+      assertThat(cluster.node(id).details().failure()).isEmpty();
     }
   }
 }

@@ -9,7 +9,7 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.remote.RemoteClient;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.simulation.engine.HeldClock;
@@ -116,6 +116,6 @@ final class Replicas extends ClusterFixture<Replica<?, ?, ?>> {
   }
 
   List<String> failures() {
-    return runningIds().stream().flatMap(id -> node(id).status().failure().stream()).toList();
+    return runningIds().stream().flatMap(id -> node(id).details().failure().stream()).toList();
   }
 }

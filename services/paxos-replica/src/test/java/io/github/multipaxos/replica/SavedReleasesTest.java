@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.codec.StoredName;
@@ -136,7 +137,9 @@ class SavedReleasesTest {
       client.call(new Deposit("ann", 50)).join();
       cluster.kill(1);
       for (int repeats = 0; repeats < 2; repeats++) {
-        client.call("key", Duration.ofDays(1), new Deposit("bob", 30)).join();
+        client
+            .call(new Deposit("bob", 30), CallOptions.defaults().withKey("key", Duration.ofDays(1)))
+            .join();
       }
       client.call(new Deposit("ann", 0)).exceptionally(refusal -> "").join();
       cluster.restart(1);

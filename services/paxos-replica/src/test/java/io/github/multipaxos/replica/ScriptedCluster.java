@@ -3,7 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.replica.capacity.TableWarnings;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;

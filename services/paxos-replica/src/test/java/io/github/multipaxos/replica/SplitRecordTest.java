@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.replica.check.SavedReleases;
 import io.github.multipaxos.request.Command;
@@ -125,12 +126,21 @@ class SplitRecordTest {
   private Path rehearse(String name, List<String> tenants, boolean goesOn) {
     try (var cluster = TestCluster.start(Migrating::new, 1)) {
       var client = cluster.replica(1).client();
-      tenants.forEach(it -> client.call(it, Duration.ofDays(1), new TopUp(it, 500)).join());
+      tenants.forEach(
+          it ->
+              client
+                  .call(new TopUp(it, 500), CallOptions.defaults().withKey(it, Duration.ofDays(1)))
+                  .join());
       cluster.upgrade();
       cluster.finishMigrations();
       if (goesOn) {
         String first = tenants.get(0);
-        assertThat(client.call(first, Duration.ofDays(1), new TopUp(first, 500)).join())
+        assertThat(
+                client
+                    .call(
+                        new TopUp(first, 500),
+                        CallOptions.defaults().withKey(first, Duration.ofDays(1)))
+                    .join())
             .isEqualTo(500);
         assertThat(client.call(new TopUp(first, 1)).join()).isEqualTo(501);
         client.close();

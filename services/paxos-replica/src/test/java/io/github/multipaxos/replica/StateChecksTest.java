@@ -142,12 +142,12 @@ class StateChecksTest {
   }
 
   private static void erase(Replicas cluster, int... members) {
-    long before = cluster.caughtUp(1).status().appliedSlot();
+    long before = cluster.caughtUp(1).details().appliedSlot();
     var unused = cluster.node(1).erase();
     cluster.restUntil(
         () -> {
           var details = cluster.node(1).details();
-          return details.status().snapshotSlot() > before
+          return details.snapshotSlot() > before
               && Arrays.stream(members).noneMatch(id -> details.erasing().contains(NodeId.of(id)));
         });
   }
@@ -171,7 +171,7 @@ class StateChecksTest {
 
       erase(cluster, 1, 2);
 
-      cluster.restUntil(() -> cluster.node(3).status().failure().isPresent());
+      cluster.restUntil(() -> cluster.node(3).details().failure().isPresent());
       assertThat(cluster.disk(3).snapshots().list()).isEmpty();
     }
   }

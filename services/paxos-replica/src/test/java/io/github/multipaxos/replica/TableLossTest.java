@@ -6,7 +6,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.node.base.Levels;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;

@@ -107,7 +107,7 @@ class TableReleasesTest {
   private static void roll(Replicas cluster, int id, Supplier<ReplicaMachine<?, ?, ?>> release) {
     restart(cluster, id, release);
     cluster.elect(1);
-    cluster.replica(id).propose("by " + id + " " + cluster.node(1).status().appliedSlot()).join();
+    cluster.replica(id).propose("by " + id + " " + cluster.node(1).details().appliedSlot()).join();
     cluster.rest();
     assertThat(cluster.failures()).isEmpty();
   }
@@ -287,7 +287,7 @@ class TableReleasesTest {
       assertThatThrownBy(result::join)
           .cause()
           .hasMessageContaining("differs from that of the majority");
-      assertThat(cluster.node(3).status().failure()).isPresent();
+      assertThat(cluster.node(3).details().failure()).isPresent();
       assertThat(cluster.propose(new Add("ann", 1))).isEqualTo(19L);
       restart(cluster, 3, Ledger::new);
       assertThat(read(cluster, 3, Ledger.State::balances)).isEqualTo(Map.of("ann", 19L));
@@ -409,7 +409,7 @@ class TableReleasesTest {
 
       cluster.restUntil(() -> !cluster.failures().isEmpty());
       assertThat(cluster.failures()).hasSize(1);
-      assertThat(cluster.node(size).status().failure()).isPresent();
+      assertThat(cluster.node(size).details().failure()).isPresent();
       restart(cluster, size, Ledger::new);
       cluster.elect(1);
       assertThat(read(cluster, size, Ledger.State::balances)).isEqualTo(Map.of("ann", 5L));
@@ -480,7 +480,7 @@ class TableReleasesTest {
       return e.getMessage();
     }
     cluster.restUntil(() -> !cluster.failures().isEmpty());
-    String failure = cluster.node(id).status().failure().orElseThrow();
+    String failure = cluster.node(id).details().failure().orElseThrow();
     cluster.stop(id);
     return failure;
   }
@@ -510,7 +510,7 @@ class TableReleasesTest {
         if (isMoved) {
           assertThat(third.join()).isEqualTo(3);
         } else {
-          assertThat(again.node().status().failure().orElseThrow()).contains("take a backup");
+          assertThat(again.node().details().failure().orElseThrow()).contains("take a backup");
         }
       }
     }

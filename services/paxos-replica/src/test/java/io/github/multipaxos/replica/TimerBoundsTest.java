@@ -8,7 +8,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.run.ServedMachine;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import java.time.Duration;
 import java.util.ArrayList;

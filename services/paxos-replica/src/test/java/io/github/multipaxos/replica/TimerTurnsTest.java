@@ -6,7 +6,7 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.RefusedException;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.testkit.simulation.engine.OpenLoad;

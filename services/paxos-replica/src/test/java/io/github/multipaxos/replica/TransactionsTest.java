@@ -11,12 +11,13 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.replica.Ledger.Add;
 import io.github.multipaxos.replica.Ledger.Alarm;
 import io.github.multipaxos.replica.Ledger.Ring;
 import io.github.multipaxos.replica.Ledger.State;
 import io.github.multipaxos.replica.run.ServedMachine;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
@@ -289,7 +290,7 @@ class TransactionsTest {
       for (int first = 100; first < 1_000_100; first += 10_000) {
         cluster.propose(new Ring(first, 10_000, 600_000));
       }
-      var before = cluster.caughtUp(1).status();
+      var before = NodeHandle.of(cluster.caughtUp(1)).status();
 
       cluster.stepClocks(Duration.ofMinutes(20));
       while (read(cluster, 1, it -> it.bells().size()) > 0) {
@@ -297,7 +298,7 @@ class TransactionsTest {
         cluster.rest();
       }
 
-      var after = cluster.caughtUp(1).status();
+      var after = NodeHandle.of(cluster.caughtUp(1)).status();
       assertThat(after.appliedSlot() - before.appliedSlot()).isGreaterThanOrEqualTo(500);
       assertThat(after.ballot()).isEqualTo(before.ballot());
       assertThat(read(cluster, 3, State::bells).size()).isZero();

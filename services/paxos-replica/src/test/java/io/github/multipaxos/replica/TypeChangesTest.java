@@ -110,7 +110,7 @@ class TypeChangesTest {
       var after = cluster.replica(4).read(Meaning::of);
       cluster.restUntil(after::isDone);
       if (after.isCompletedExceptionally()) {
-        assertOutcome(change, cluster.node(4).status().failure().orElseThrow());
+        assertOutcome(change, cluster.node(4).details().failure().orElseThrow());
       } else { // A backup has no commands, and may lack the values that have become unreadable.
         if (change.refusal() != null) {
           assertThat(change.name()).containsPattern("^request:|remove a constant|lose a nullable");

@@ -6,6 +6,7 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.QueryPool;
 import io.github.multipaxos.client.member.Authorizer;
@@ -131,7 +132,7 @@ class TypedQueriesTest {
     List<CompletableFuture<Answer<Integer>>> answers = new ArrayList<>();
 
     for (int i = 0; i < TableLimits.DEFAULT_QUERY_THREADS; i++) {
-      answers.add(client.call(Consistency.LINEARIZABLE, new Scan(i % 2 == 0), HOUR));
+      answers.add(client.call(new Scan(i % 2 == 0), CallOptions.defaults().withTimeout(HOUR)));
       awaitRunning(i + 1);
       assertThat(cluster.<State>replica(1).read(it -> it.rows.get(0)).join()).isEqualTo(i + 1);
       cluster.propose(new Add());
@@ -146,11 +147,14 @@ class TypedQueriesTest {
   void aQueryThatWaitsForAThreadKeepsNoOldVersion() {
     var client = cluster.replica(1).client();
     for (int i = 0; i < TableLimits.DEFAULT_QUERY_THREADS; i++) {
-      var unused = client.call(Consistency.LOCAL, new Scan(false), HOUR);
+      var unused =
+          client.call(
+              new Scan(false),
+              CallOptions.defaults().withConsistency(Consistency.LOCAL).withTimeout(HOUR));
     }
     awaitRunning(TableLimits.DEFAULT_QUERY_THREADS);
     var before = LATEST_ROWS.get();
-    var waiting = client.call(Consistency.LINEARIZABLE, new Scan(false), HOUR);
+    var waiting = client.call(new Scan(false), CallOptions.defaults().withTimeout(HOUR));
     var first = Awaitility.await().until(LATEST_ROWS::get, it -> !it.equals(before));
 
     cluster.propose(new Add());
@@ -172,7 +176,11 @@ class TypedQueriesTest {
         cluster
             .replica(1)
             .client()
-            .call(Consistency.LOCAL, new Scan(false), Duration.ofMillis(300));
+            .call(
+                new Scan(false),
+                CallOptions.defaults()
+                    .withConsistency(Consistency.LOCAL)
+                    .withTimeout(Duration.ofMillis(300)));
 
     assertThat(Desk.codeOf(answer)).isEqualTo("DEADLINE");
     assertThat(outcomesOf("Scan")).containsExactly("timeout none");
@@ -182,7 +190,10 @@ class TypedQueriesTest {
   @Test
   void aScanEndsWhenItsClientHasGone() throws IOException {
     var client = cluster.remote(1, Authorizer.allowingAll());
-    var unused = client.call(Consistency.LOCAL, new Scan(false), HOUR);
+    var unused =
+        client.call(
+            new Scan(false),
+            CallOptions.defaults().withConsistency(Consistency.LOCAL).withTimeout(HOUR));
     awaitRunning(1);
 
     client.close();
@@ -194,7 +205,13 @@ class TypedQueriesTest {
 
   @Test
   void aScanEndsWhenItsReplicaIsClosed() {
-    var answer = cluster.replica(1).client().call(Consistency.LOCAL, new Scan(false), HOUR);
+    var answer =
+        cluster
+            .replica(1)
+            .client()
+            .call(
+                new Scan(false),
+                CallOptions.defaults().withConsistency(Consistency.LOCAL).withTimeout(HOUR));
     awaitRunning(1);
 
     cluster.stop(1);

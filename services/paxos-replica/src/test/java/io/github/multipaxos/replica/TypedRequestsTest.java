@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.envelope.Keyed;
@@ -59,9 +60,10 @@ class TypedRequestsTest {
         .containsExactly("DUPLICATE", "INVALID");
     assertThat(codeOf(client.call(new Add("!")))).isEqualTo("LOUD");
     assertThat(codeOf(client.call(new Add("bug")))).isEqualTo("APPLY_FAILED");
-    assertThat(client.call("k", DAY, new Add("b")).join())
-        .isEqualTo(client.call("k", DAY, new Add("b")).join());
-    assertThat(codeOf(client.call("", DAY, new Clear()))).isEqualTo("INVALID");
+    assertThat(client.call(new Add("b"), CallOptions.defaults().withKey("k", DAY)).join())
+        .isEqualTo(client.call(new Add("b"), CallOptions.defaults().withKey("k", DAY)).join());
+    assertThat(codeOf(client.call(new Clear(), CallOptions.defaults().withKey("", DAY))))
+        .isEqualTo("INVALID");
     assertThat(client.call(new Clear()).join()).isNull();
   }
 

@@ -57,7 +57,7 @@ class WorkSnapshotsTest {
   }
 
   private static long snapshotOf(DrivenReplicas cluster, int id) {
-    return cluster.node(id).status().snapshotSlot();
+    return cluster.node(id).details().snapshotSlot();
   }
 
   @Test
@@ -276,7 +276,7 @@ class WorkSnapshotsTest {
       await()
           .during(Duration.ofSeconds(2))
           .atMost(Duration.ofMinutes(1))
-          .until(() -> cluster.replica(1).node().status().snapshotSlot() == 0);
+          .until(() -> cluster.replica(1).node().details().snapshotSlot() == 0);
       cluster.saveRelease(releases.resolve("2"));
     }
   }

@@ -15,7 +15,7 @@ import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.keys.CommandForm;
 import io.github.multipaxos.replica.run.ServedMachine;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.session.OwningSessions;

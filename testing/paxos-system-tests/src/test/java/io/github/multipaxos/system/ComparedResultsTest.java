@@ -65,7 +65,7 @@ class ComparedResultsTest {
     cluster.advance(Duration.ofSeconds(8));
     List<Integer> stopped =
         IntStream.rangeClosed(1, 3)
-            .filter(id -> cluster.node(id).status().failure().isPresent())
+            .filter(id -> cluster.node(id).details().failure().isPresent())
             .boxed()
             .toList();
     IntStream.rangeClosed(1, 3).forEach(cluster::kill);

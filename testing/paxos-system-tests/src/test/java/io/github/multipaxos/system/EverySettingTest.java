@@ -12,7 +12,6 @@ import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.operations.OperationsOptions;
-import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -21,6 +20,7 @@ import io.github.multipaxos.transport.netty.NettyTransport;
 import io.github.multipaxos.transport.netty.Tls;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.net.InetAddress;
@@ -49,15 +49,15 @@ class EverySettingTest {
     assertEachIsSet(NettyOptions.defaults(), NettyOptions.defaults()::with);
   }
 
-  private static void assertEachIsSet(Record defaults, Function<Settings, Record> with)
+  private static void assertEachIsSet(Object defaults, Function<Settings, Object> with)
       throws ReflectiveOperationException {
     assertThat(with.apply(Settings.of(Map.of()))).isEqualTo(defaults);
-    for (RecordComponent setting : defaults.getClass().getRecordComponents()) {
+    for (Method setting : accessorsOf(defaults.getClass())) {
       String name = setting.getName();
-      if (!List.of("listen", "tls").contains(name)) { // tested below
-        Object other = otherValue(name, setting.getAccessor().invoke(defaults));
-        Record changed = with.apply(Settings.of(Map.of(name, other.toString())));
-        assertThat(setting.getAccessor().invoke(changed)).as(name).hasToString(other.toString());
+      if (!List.of("listen", "tls", "suspectSilence").contains(name)) { // tested below
+        Object other = otherValue(name, setting.invoke(defaults));
+        Object changed = with.apply(Settings.of(Map.of(name, other.toString())));
+        assertThat(setting.invoke(changed)).as(name).hasToString(other.toString());
       }
     }
   }
@@ -65,6 +65,8 @@ class EverySettingTest {
   private static Object otherValue(String name, Object value) {
     if (name.equals("leaseDuration")) {
       return Duration.ofMillis(500);
+    } else if (name.equals("eraseAfter")) {
+      return Duration.ofMinutes(1);
     } else if (value instanceof Duration time) {
       return time.plusMillis(1);
     } else if (value instanceof Double fraction) {
@@ -94,14 +96,12 @@ class EverySettingTest {
             "existing",
             "development",
             "skipCommands",
-            "suspectSilence",
-            "eraseAfter",
             "config",
             "settings",
             "feed");
-    assertThat(Tls.class.getRecordComponents())
-        .extracting(RecordComponent::getName)
-        .containsOnly("files", "names", "reload");
+    assertThat(accessorsOf(Tls.class))
+        .extracting(Method::getName)
+        .containsOnly("context", "names", "reload", "clock");
     assertThat(OperationsOptions.class.getRecordComponents())
         .extracting(RecordComponent::getName)
         .containsOnly("listen", "password", "data", "metrics", "allowsChanges", "tls");
@@ -131,7 +131,7 @@ class EverySettingTest {
     assertThat(transport.tls().map(Tls::reload)).contains(Duration.ofMinutes(1));
     assertThat(transport.tls().flatMap(Tls::keyFiles))
         .contains(KeyFiles.of(Path.of("a"), Path.of("b"), Path.of("c"), Secret.EMPTY));
-    assertThat(OperationsSettings.from(settings))
+    assertThat(OperationsOptions.from(settings))
         .contains(
             new OperationsOptions(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 8081),
@@ -148,7 +148,7 @@ class EverySettingTest {
         .isThrownBy(() -> NettyOptions.defaults().with(Settings.of(Map.of("tls.key-file", "b"))))
         .withMessageStartingWith("TLS requires all of");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> OperationsSettings.from(status))
+        .isThrownBy(() -> OperationsOptions.from(status))
         .withMessageStartingWith("status.tls requires");
   }
 
@@ -166,7 +166,7 @@ class EverySettingTest {
         .withMessage("join-as: set id too, and leave out members");
     values.keySet().removeAll(List.of("members", "existing"));
     try (PaxosNode<?, ?> node = start(values)) {
-      assertThat(node.status().identity().cluster()).hasToString("shop");
+      assertThat(node.details().identity().cluster()).hasToString("shop");
     }
   }
 
@@ -177,5 +177,22 @@ class EverySettingTest {
         .log(FileLog.from(settings))
         .transport(NettyTransport.create(NettyOptions.defaults().with(settings)))
         .start();
+  }
+
+  /** Returns the methods that have the name of a field. */
+  private static List<Method> accessorsOf(Class<?> type) {
+    List<String> fields = Arrays.stream(type.getDeclaredFields()).map(Field::getName).toList();
+    return Arrays.stream(type.getMethods())
+        .filter(it -> it.getParameterCount() == 0 && fields.contains(it.getName()))
+        .toList();
+  }
+
+  @Test
+  void suspectSilenceHasAKey() {
+    assertThat(
+            PaxosConfig.defaults()
+                .with(Settings.of(Map.of("suspect-silence", false)))
+                .suspectSilence())
+        .contains(false);
   }
 }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.table.Table;
@@ -245,7 +247,9 @@ class QuietLogTest {
   }
 
   private Stream<NodeStatus> statuses() {
-    return servers.values().stream().flatMap(List::stream).map(it -> it.node().status());
+    return servers.values().stream()
+        .flatMap(List::stream)
+        .map(it -> NodeHandle.of(it.node()).status());
   }
 
   private int leader() {
@@ -254,7 +258,7 @@ class QuietLogTest {
         () -> {
           servers.forEach(
               (id, replicas) -> {
-                if (replicas.get(0).node().status().role() == Role.LEADER) {
+                if (replicas.get(0).node().details().role() == Role.LEADER) {
                   leaders.add(id);
                 }
               });
@@ -273,7 +277,7 @@ class QuietLogTest {
             statuses()
                 .allMatch(
                     it ->
-                        it.health().isReady()
+                        Details.of(it).health().isReady()
                             && it.peers().values().stream().allMatch(PeerStatus::isConnected)));
   }
 

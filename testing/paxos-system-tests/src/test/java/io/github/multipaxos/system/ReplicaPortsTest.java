@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.io.UncheckedIOException;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
@@ -23,6 +22,7 @@ import io.netty.pkitesting.X509Bundle;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.StateStatistics;
+import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
-import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
@@ -185,7 +185,7 @@ class ReplicaStatusTest {
         var open = new Socket(page.getHost(), page.getPort());
         var own =
             OperationsServer.start(
-                replica.node(), OperationsSettings.from(settings).orElseThrow())) {
+                replica.node(), OperationsOptions.from(settings).orElseThrow())) {
       assertThat(own.page()).hasAuthority(status);
       assertThat(get("/status")).contains("\"slots\"").doesNotContain("\"groups\"");
       String request = "GET /live HTTP/1.1\r\nConnection: close\r\n\r\n";

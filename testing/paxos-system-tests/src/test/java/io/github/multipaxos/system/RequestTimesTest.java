@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.operations.HostMetrics;
 import io.github.multipaxos.operations.NodeMetrics;
@@ -110,7 +110,7 @@ class RequestTimesTest {
   }
 
   private Long ask(Query<State, Long> query, Duration timeout) {
-    return replica.client().call(Consistency.LINEARIZABLE, query, timeout).join().value();
+    return replica.client().call(query, CallOptions.defaults().withTimeout(timeout)).join().value();
   }
 
   @Test

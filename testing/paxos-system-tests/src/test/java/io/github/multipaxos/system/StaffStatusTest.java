@@ -77,7 +77,7 @@ class StaffStatusTest {
                 .toList());
       }
       assertOnlyOperatorsSee(member, List.of("/groups"));
-      String reason = member.replica.node().status().failure().orElseThrow();
+      String reason = member.replica.node().details().failure().orElseThrow();
       Matcher advice = Pattern.compile("skip-commands=([\\w-]+)").matcher(reason);
       assertThat(advice.find()).as(reason).isTrue();
       skip = advice.group(1);

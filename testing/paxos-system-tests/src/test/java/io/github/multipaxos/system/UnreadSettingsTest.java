@@ -13,7 +13,6 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
-import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -112,7 +111,7 @@ class UnreadSettingsTest {
   void aNodeNeedsItsTransportToReadTheKeysThatOthersBorrow() throws Exception {
     Settings settings =
         tls().or(member(Map.of("status.listen", "127.0.0.1:0", "status.tls", true)));
-    assertThat(OperationsSettings.from(settings)).isPresent();
+    assertThat(OperationsOptions.from(settings)).isPresent();
     RemoteClient.builder(new ReplicaPortsTest.Sum().service()).settings(settings);
 
     assertThatIllegalArgumentException()
@@ -158,8 +157,7 @@ class UnreadSettingsTest {
           .isThrownBy(() -> OperationsServer.start(node, OperationsOptions.onPort(status)))
           .withMessageStartingWith("status.password would have no effect");
 
-      try (var own =
-          OperationsServer.start(node, OperationsSettings.from(settings).orElseThrow())) {
+      try (var own = OperationsServer.start(node, OperationsOptions.from(settings).orElseThrow())) {
         node.close();
         assertThat(codeOf("/status")).isEqualTo(401);
       }

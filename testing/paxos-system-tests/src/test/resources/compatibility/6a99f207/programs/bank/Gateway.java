@@ -1,3 +1,4 @@
+import io.github.multipaxos.client.CallOptions;
 import com.sun.net.httpserver.*;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -22,7 +23,7 @@ class Gateway {
           throw new IllegalArgumentException("POST /deposits/ACCOUNT/AMOUNT with an Idempotency-Key");
         }
         var deposit = new Bank.Deposit(path[2], Integer.parseInt(path[3]));
-        reply(http, 200, bank.call(key, Duration.ofDays(1), deposit).join());
+        reply(http, 200, bank.call(deposit, CallOptions.defaults().withKey(key, Duration.ofDays(1))).join());
       } catch (IllegalArgumentException e) {
         reply(http, 400, e.getMessage());
       } catch (CompletionException e) { // After a 503, the caller may retry with the same key.

@@ -29,16 +29,16 @@ class Snippets {
 
   static Replica<Bank.State, Bank.Request, Object> serveWithAnAuthorizer() throws Exception {
     var settings = Settings.read(Path.of("server.properties"), "");
-    var bank = Replica.startWithoutServing(new Bank(), settings);
-    bank.serve(port -> port.authorizer(new Permissions()));
+    var bank = Replica.builder(new Bank()).settings(settings)
+    .authorizer(new Permissions()).start();
     return bank;
   }
 
   static Replica<Bank.State, Bank.Request, Object> serveTwoGroups() throws Exception {
     var settings = Settings.read(Path.of("server.properties"), "");
-    var savings = FurtherGroup.of("savings", (name, group) -> Replica.start(new Bank(), group));
-    var bank = Replica.startWithoutServing(new Bank(), settings, savings);
-    bank.serve(port -> port.add(savings.get().endpoint(), Authorizer.allowingAll()));
+    var savings = FurtherGroup.of("savings", (name, group) -> Replica.builder(new Bank()).node(group).start());
+    var bank = Replica.builder(new Bank()).settings(settings).group(savings)
+    .port(port -> port.add(savings.get().endpoint(), Authorizer.allowingAll())).start();
     return bank;
   }
 
@@ -50,9 +50,9 @@ class Snippets {
   }
 
   static Replica<Bank.State, Bank.Request, Object> startThreeGroups(Settings settings) throws Exception {
-    var savings = FurtherGroup.of("savings", (name, group) -> Replica.start(new Bank(), group));
+    var savings = FurtherGroup.of("savings", (name, group) -> Replica.builder(new Bank()).node(group).start());
     var locks = FurtherGroup.of("coordination", (name, group) -> Coordination.start(group));
-    var bank = Replica.start(new Bank(), settings, savings, locks);
+    var bank = Replica.builder(new Bank()).settings(settings).group(savings).group(locks).start();
     return bank;
   }
 

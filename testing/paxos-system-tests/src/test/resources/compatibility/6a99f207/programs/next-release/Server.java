@@ -8,7 +8,7 @@ class Server {
   public static void main(String[] args) throws Exception {
     var settings = Settings.read(Path.of(args[0]), "");
     var service = FurtherGroup.of("coordination", (name, group) -> Coordination.start(group));
-    try (var bank = Replica.start(new Bank(), settings, service);
+    try (var bank = Replica.builder(new Bank()).settings(settings).group(service).start();
         var locks = service.get()) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> {
         locks.close(); // releases the locks of this process

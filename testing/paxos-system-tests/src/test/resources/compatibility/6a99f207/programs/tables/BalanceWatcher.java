@@ -1,3 +1,4 @@
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.PaxosClient;
@@ -16,7 +17,7 @@ record BalanceWatcher(
   /** Reads the balance, and watches the events that follow this read. */
   void start() {
     var query = new Bank.Balance(account);
-    var answer = client.call(Consistency.LINEARIZABLE, query, client.options().timeout());
+    var answer = client.call(query, CallOptions.defaults().withTimeout(client.options().timeout()));
     var unused = answer.whenComplete(this::onAnswer);
   }
 

@@ -1,5 +1,6 @@
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
@@ -87,8 +88,8 @@ class RequestsTest {
       Optional<Shop.Order> found = client.call(new Shop.Find(order.id())).join();
       String key = "ann:" + UUID.randomUUID();
       var place = new Shop.Place("ann", "milk");
-      Shop.Order first = client.call(key, Duration.ofDays(1), place).join();
-      Shop.Order again = client.call(key, Duration.ofDays(1), place).join(); // the same order
+      Shop.Order first = client.call(place, CallOptions.defaults().withKey(key, Duration.ofDays(1))).join();
+      Shop.Order again = client.call(place, CallOptions.defaults().withKey(key, Duration.ofDays(1))).join(); // the same order
       var blank = new Shop.Place("ann", "");
 
       assertThat(found).contains(order);

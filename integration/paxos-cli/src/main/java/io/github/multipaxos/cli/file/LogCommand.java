@@ -6,7 +6,7 @@ import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.log.tool.ReadProgress;
 import io.github.multipaxos.log.tool.TeeVisitor;
 import io.github.multipaxos.log.tool.TextFormat;
-import io.github.multipaxos.node.state.CommandTrail;
+import io.github.multipaxos.node.replicated.CommandTrail;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

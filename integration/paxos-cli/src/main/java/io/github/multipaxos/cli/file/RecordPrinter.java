@@ -5,7 +5,7 @@ import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.log.tool.TextFormat;
 import io.github.multipaxos.model.Command;
-import io.github.multipaxos.node.state.CommandTrail;
+import io.github.multipaxos.node.replicated.CommandTrail;
 import io.github.multipaxos.record.LogRecord;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;

@@ -14,7 +14,7 @@ import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.state.ClusterNote;
+import io.github.multipaxos.node.guard.ClusterNote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import io.github.multipaxos.record.LogRecord.Installed;

@@ -4,8 +4,8 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.node.handle.StatusPort;
 import io.github.multipaxos.operations.HostOperations;
+import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
-import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 
@@ -19,7 +19,7 @@ public final class StatusPorts implements StatusPort.Provider {
 
   @Override
   public void check(Settings settings) throws IOException {
-    var unused = OperationsSettings.from(settings);
+    var unused = OperationsOptions.from(settings);
   }
 
   @Override

@@ -55,7 +55,7 @@ final class ServiceStatus implements AutoCloseable {
     this.endpoint = endpoint;
     this.server = server;
     this.replica = endpoint.client();
-    var identity = endpoint.node().status().identity();
+    var identity = endpoint.node().details().identity();
     int node = place.host().map(PaxosHost::id).orElse(identity.node().value());
     this.tags = new String[] {"cluster", identity.cluster().name(), "node", String.valueOf(node)};
   }

@@ -8,12 +8,13 @@ import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
-import io.github.multipaxos.operations.HostHealth;
+import io.github.multipaxos.operations.HostOperations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  */
 record Connection(
     Optional<PaxosHost> host,
-    Optional<HostHealth> hostHealth,
+    Optional<Supplier<NodeHealth>> hostHealth,
     Optional<PaxosNode<?, ?>> node,
     List<PaxosClient<?, ?, ?>> clients,
     Optional<Coordination> coordination) {
@@ -47,7 +48,7 @@ record Connection(
   static Connection of(PaxosHost host, Optional<Coordination> coordination) {
     return new Connection(
         Optional.of(host),
-        Optional.of(HostHealth.of(host)),
+        Optional.of(HostOperations.health(host)),
         Optional.ofNullable(host.groups().get(PaxosHost.MAIN)),
         List.of(),
         coordination);
@@ -69,7 +70,7 @@ record Connection(
         node.isPresent() || host.isEmpty()
             ? node.stream().toList()
             : List.copyOf(host.get().groups().values());
-    List<String> failures = needed.stream().flatMap(it -> it.status().failure().stream()).toList();
+    List<String> failures = needed.stream().flatMap(it -> it.details().failure().stream()).toList();
     return host.flatMap(PaxosHost::failure)
         .or(() -> failures.stream().findFirst().filter(it -> failures.size() == needed.size()));
   }
@@ -77,7 +78,7 @@ record Connection(
   /** Returns the health of the member, or else that of the clients' sessions. Never blocks. */
   NodeHealth health() {
     if (hostHealth.isPresent()) {
-      return hostHealth.get().health();
+      return hostHealth.get().get();
     } else if (node.isPresent()) {
       return node.get().details().health();
     }
@@ -96,7 +97,7 @@ record Connection(
   /** Returns what the health endpoint shows. */
   Map<String, Object> details(NodeHealth health) {
     Map<String, Object> details = new LinkedHashMap<>();
-    node.map(PaxosNode::status)
+    node.map(PaxosNode::details)
         .ifPresent(
             status -> {
               details.put("node", status.identity().node().value());
@@ -105,7 +106,7 @@ record Connection(
             });
     if (host.isPresent()) {
       Map<String, String> roles = new TreeMap<>();
-      host.get().groups().forEach((name, it) -> roles.put(name, it.status().role().name()));
+      host.get().groups().forEach((name, it) -> roles.put(name, it.details().role().name()));
       details.put("groups", roles);
     }
     details.put("reasons", health.reasons());

@@ -33,7 +33,7 @@ final class Meters implements MeterBinder, AutoCloseable {
       return;
     } else if (connection.node().isPresent()) {
       removals.add(NodeMetrics.bind(connection.node().get(), registry)::close);
-      Identity self = connection.node().get().status().identity();
+      Identity self = connection.node().get().details().identity();
       addLocks(registry, self.cluster().name(), self.node().value());
       return;
     }

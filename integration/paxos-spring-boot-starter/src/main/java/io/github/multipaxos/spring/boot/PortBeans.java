@@ -8,7 +8,6 @@ import io.github.multipaxos.operations.InDoubtStatus;
 import io.github.multipaxos.operations.LockStatus;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
-import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.spring.boot.Groups.Served;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.development.DevelopmentSettings;
@@ -142,8 +141,8 @@ final class PortBeans {
     Optional<Supplier<SSLContext>> bundle =
         settings.isOn("status.tls") ? bundles.ofMembers() : Optional.empty();
     return (bundle.isEmpty()
-            ? OperationsSettings.from(settings)
-            : OperationsSettings.from(settings, bundle))
+            ? OperationsOptions.from(settings)
+            : OperationsOptions.from(settings, bundle))
         .orElseThrow(
             () ->
                 new IllegalArgumentException(

@@ -1,9 +1,9 @@
 package io.github.multipaxos.node.state.skip;
 
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.state.skip.AppliedMark.Past;
 import io.github.multipaxos.wrapper.CallName;
+import io.github.multipaxos.wrapper.CommandName;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Objects;

@@ -2,9 +2,9 @@ package io.github.multipaxos.node.state.skip;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.state.skip.SlotCursor.Place;
 import io.github.multipaxos.node.state.skip.SlotCursor.Running;
+import io.github.multipaxos.wrapper.CommandName;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

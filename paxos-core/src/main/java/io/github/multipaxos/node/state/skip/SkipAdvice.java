@@ -1,7 +1,7 @@
 package io.github.multipaxos.node.state.skip;
 
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.state.skip.AppliedMark.Past;
+import io.github.multipaxos.wrapper.CommandName;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -4,7 +4,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
-import io.github.multipaxos.node.base.CommandName;
+import io.github.multipaxos.wrapper.CommandName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

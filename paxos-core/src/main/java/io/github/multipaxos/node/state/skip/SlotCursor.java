@@ -2,8 +2,8 @@ package io.github.multipaxos.node.state.skip;
 
 import io.github.multipaxos.failure.TimerPolls;
 import io.github.multipaxos.model.CommandRun;
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.retry.StoredResults;
+import io.github.multipaxos.wrapper.CommandName;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.Objects;

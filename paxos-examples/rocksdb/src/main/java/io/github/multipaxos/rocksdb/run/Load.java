@@ -39,7 +39,7 @@ final class Load {
   }
 
   private void run() {
-    SplittableRandom random = new SplittableRandom(node.status().appliedSlot());
+    SplittableRandom random = new SplittableRandom(node.details().appliedSlot());
     long due = System.nanoTime();
     for (boolean isIncrement = true; !isStopped; isIncrement = !isIncrement) {
       inFlight.acquireUninterruptibly();

@@ -89,7 +89,7 @@ final class MemberMain implements Answers {
 
   @Override
   public Line answer(Line request) throws Exception {
-    String failure = node.status().failure().orElse(null);
+    String failure = node.details().failure().orElse(null);
     if (failure != null) {
       throw new IllegalStateException(failure);
     }
@@ -145,7 +145,7 @@ final class MemberMain implements Answers {
       case IS_ADMITTED -> new long[] {admission.getNow(null) == null ? 0 : 1};
       case RECEIVED ->
           new long[] {
-            node.status().peers().values().stream()
+            node.details().peers().values().stream()
                 .mapToLong(peer -> peer.traffic().receivedBytes())
                 .sum()
           };

@@ -1,6 +1,6 @@
 package io.github.multipaxos.examples.kv.resp;
 
-import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.examples.kv.store.KvStateMachine.StateSummary;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
@@ -62,7 +62,7 @@ record InfoReply(int port, long startNanos) {
    * section has the role in Paxos there if it is requested alone.
    */
   private static Map<String, Object> replication(KvStore.ReplicaReport report, boolean isAlone) {
-    NodeStatus status = report.status();
+    NodeDetails status = report.status();
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("cluster", status.identity().cluster());
     lines.put("node_id", status.identity().node());
@@ -97,7 +97,7 @@ record InfoReply(int port, long startNanos) {
   }
 
   /** Returns whether this node votes, learns, joins or leaves; {@code none} for a non-member. */
-  private static String membership(NodeStatus status) {
+  private static String membership(NodeDetails status) {
     ConfiguredMember self = status.members().members().get(status.identity().node());
     return self == null ? "none" : self.kind().name().toLowerCase(Locale.ROOT);
   }

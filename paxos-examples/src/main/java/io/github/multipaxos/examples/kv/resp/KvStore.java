@@ -2,7 +2,7 @@ package io.github.multipaxos.examples.kv.resp;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.MembershipEdit;
-import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.examples.kv.store.KvCommand;
 import io.github.multipaxos.examples.kv.store.KvStateMachine.StateSummary;
 import io.github.multipaxos.examples.kv.store.Query;
@@ -55,5 +55,5 @@ public interface KvStore {
    * @param members the members and their addresses
    * @param summary a summary of the applied state
    */
-  record ReplicaReport(NodeStatus status, Members members, StateSummary summary) {}
+  record ReplicaReport(NodeDetails status, Members members, StateSummary summary) {}
 }

@@ -2,7 +2,7 @@ package io.github.multipaxos.examples.kv.resp;
 
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
-import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.examples.kv.resp.RedisCommand.Effect;
 import io.github.multipaxos.examples.kv.resp.RedisCommand.Keys;
@@ -14,7 +14,7 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.model.VoterSettings;
-import io.github.multipaxos.operations.MembershipWords;
+import io.github.multipaxos.operations.text.MembershipWords;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -52,7 +52,7 @@ final class MemberCommands {
   }
 
   /** Returns the reply to {@code MEMBER DRYRUN}: what a change would lead to. */
-  static Reply preview(NodeStatus status, Consumer<MembershipEdit> change) {
+  static Reply preview(NodeDetails status, Consumer<MembershipEdit> change) {
     MembershipPreview preview;
     try {
       preview = MembershipPreview.of(status, change);
@@ -76,7 +76,7 @@ final class MemberCommands {
    *
    * @param local the members with which this node was started, for addresses that only it knows
    */
-  static String describe(NodeStatus status, Members local) {
+  static String describe(NodeDetails status, Members local) {
     StringBuilder text = new StringBuilder("epoch:" + status.members().epoch() + "\r\n");
     text.append("level:").append(status.members().versions().level()).append("\r\n");
     Quorums quorums = status.members().quorums();
@@ -119,7 +119,7 @@ final class MemberCommands {
     return local.get(node).map(Member::address).orElse(member.address());
   }
 
-  private static boolean isConnected(NodeId node, NodeStatus status) {
+  private static boolean isConnected(NodeId node, NodeDetails status) {
     return node.equals(status.identity().node()) || status.connected().getOrDefault(node, false);
   }
 }

@@ -4,7 +4,7 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.examples.kv.store.KvCodec;
@@ -23,6 +23,8 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.session.SessionReply;
@@ -127,33 +129,34 @@ final class FakeStore implements KvStore {
 
   @Override
   public synchronized CompletableFuture<ReplicaReport> report() {
-    NodeStatus status =
-        new NodeStatus(
-            new Identity(new ClusterId("test"), SELF, 11, Boots.latest(1, 7)),
-            Role.FOLLOWER,
-            Optional.of(BALLOT.node()),
-            BALLOT,
-            slot + 1,
-            slot + 1,
-            slot,
-            0,
-            Optional.empty(),
-            0,
-            0,
-            CONFIGURATION,
-            new TreeMap<>(
-                Map.of(
-                    NodeId.of(3),
-                    new PeerStatus(
-                        "c:3", false, Optional.empty(), OptionalLong.of(17), Traffic.NONE))),
-            new TreeMap<>(),
-            new TreeSet<>(List.of(NodeId.of(1))),
-            Duration.ZERO,
-            Duration.ZERO,
-            Optional.empty(),
-            0,
-            Optional.of(Duration.ofDays(29)),
-            Optional.empty());
+    NodeDetails status =
+        Details.of(
+            new NodeStatus(
+                new Identity(new ClusterId("test"), SELF, 11, Boots.latest(1, 7)),
+                Role.FOLLOWER,
+                Optional.of(BALLOT.node()),
+                BALLOT,
+                slot + 1,
+                slot + 1,
+                slot,
+                0,
+                Optional.empty(),
+                0,
+                0,
+                CONFIGURATION,
+                new TreeMap<>(
+                    Map.of(
+                        NodeId.of(3),
+                        new PeerStatus(
+                            "c:3", false, Optional.empty(), OptionalLong.of(17), Traffic.NONE))),
+                new TreeMap<>(),
+                new TreeSet<>(List.of(NodeId.of(1))),
+                Duration.ZERO,
+                Duration.ZERO,
+                Optional.empty(),
+                0,
+                Optional.of(Duration.ofDays(29)),
+                Optional.empty()));
     return CompletableFuture.completedFuture(
         new ReplicaReport(status, MEMBERS, machine.summary(moment(slot))));
   }

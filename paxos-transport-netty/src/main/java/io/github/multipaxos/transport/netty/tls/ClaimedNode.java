@@ -2,7 +2,6 @@ package io.github.multipaxos.transport.netty.tls;
 
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.transport.netty.credentials.CertificateNames;
 import java.util.Optional;
 
 /**
@@ -17,6 +16,6 @@ public record ClaimedNode(ClusterId cluster, NodeId node, Optional<String> host)
 
   /** Returns the URI that names the node in a certificate: {@code paxos://CLUSTER/NODE}. */
   public String uri() {
-    return CertificateNames.SCHEME + cluster + "/" + node;
+    return "paxos://" + cluster + "/" + node;
   }
 }

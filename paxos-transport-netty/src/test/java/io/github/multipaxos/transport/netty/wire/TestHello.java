@@ -2,7 +2,7 @@ package io.github.multipaxos.transport.netty.wire;
 
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.node.identity.VoterDirectories;
 import java.util.List;
 
 /**

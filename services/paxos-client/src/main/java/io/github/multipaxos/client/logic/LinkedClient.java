@@ -3,6 +3,7 @@ package io.github.multipaxos.client.logic;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
@@ -97,15 +98,15 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
   @Override
   @SuppressWarnings("unchecked") // the codec of a TableMachine takes the envelope too
   public <T extends @Nullable Object> CompletableFuture<T> call(
-      String key, Duration retention, Command<?, T> command) {
-    Objects.requireNonNull(key, "call(…) needs an idempotency key, which is null");
-    Objects.requireNonNull(retention, "call(…) needs a retention, which is null");
-    if (command == null) {
-      return refused("the command is null");
+      Command<?, T> command, CallOptions call) {
+    Duration timeout = call.timeout().orElse(options.timeout());
+    if (command == null || call.key().isEmpty()) {
+      return (CompletableFuture<T>) exec((C) command, timeout);
     }
-    Keyed keyed = new Keyed(key, TimeUnit.MILLISECONDS.convert(retention), command, null);
+    Keyed keyed =
+        new Keyed(call.key().get(), TimeUnit.MILLISECONDS.convert(call.retention()), command, null);
     String problem = keyed.problem();
-    return problem == null ? (CompletableFuture<T>) exec((C) keyed) : refused(problem);
+    return problem == null ? (CompletableFuture<T>) exec((C) keyed, timeout) : refused(problem);
   }
 
   private static <T> CompletableFuture<T> refused(String problem) {

@@ -19,6 +19,7 @@ import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionRequest;
@@ -217,7 +218,7 @@ final class Gate<C, R, E> {
   Throwable markingClose(Throwable failure) {
     return failure instanceof RejectedException it
             && Messages.meansGone(it)
-            && endpoint.node().status().failure().isEmpty()
+            && NodeHandle.of(endpoint.node()).status().failure().isEmpty()
         ? new RejectedException(Failures.CLOSING, String.valueOf(it.getMessage()))
         : failure;
   }

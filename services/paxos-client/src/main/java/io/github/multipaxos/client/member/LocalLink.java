@@ -7,6 +7,7 @@ import io.github.multipaxos.client.logic.CallTracer;
 import io.github.multipaxos.client.logic.Encodings;
 import io.github.multipaxos.client.logic.Link;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Daemons;
@@ -135,7 +136,7 @@ record LocalLink<C, R, E>(
 
   @Override
   public Optional<String> cluster() {
-    return Optional.of(endpoint.node().status().identity().cluster().name());
+    return Optional.of(NodeHandle.of(endpoint.node()).status().identity().cluster().name());
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeDetails;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
@@ -15,6 +14,8 @@ import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -58,7 +59,7 @@ final class Pulse {
         node.urgent().read(Consistency.LINEARIZABLE, Moment::slot, TIMEOUT),
         executor,
         slot -> {
-          NodeStatus status = node.status();
+          NodeStatus status = NodeHandle.of(node).status();
           Beat beat =
               new Beat(status.identity().node().value(), cluster(status, port), System.nanoTime());
           last = beat;
@@ -67,7 +68,7 @@ final class Pulse {
         failure -> {
           if (Messages.meansGone(failure)) {
             last = null;
-            onGone.accept(cluster(node.status(), port), failure);
+            onGone.accept(cluster(NodeHandle.of(node).status(), port), failure);
           }
         });
   }
@@ -79,7 +80,7 @@ final class Pulse {
   }
 
   NodeStatus status() {
-    return node.status();
+    return NodeHandle.of(node).status();
   }
 
   /**
@@ -103,7 +104,7 @@ final class Pulse {
   RejectedException whyNot() {
     NodeDetails details = node.details();
     String why =
-        details.status().failure().isPresent()
+        details.failure().isPresent()
             ? "the node has stopped, and its log says why"
             : details.health().reasons().stream().findFirst().orElse("it reaches no quorum");
     RejectedException refusal =

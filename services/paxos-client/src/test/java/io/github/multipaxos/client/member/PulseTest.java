@@ -38,9 +38,9 @@ class PulseTest {
     try (PaxosNode<String, String> node =
         ClusterFixture.alone(PaxosNode.builder(new Throwing(), Codec.strings())).start()) {
       var unused = node.propose("card 4711", MINUTE);
-      await().atMost(MINUTE).until(() -> node.status().failure().isPresent());
+      await().atMost(MINUTE).until(() -> node.details().failure().isPresent());
 
-      assertThat(node.status().failure().orElseThrow()).contains("/ by zero");
+      assertThat(node.details().failure().orElseThrow()).contains("/ by zero");
       assertThat(new Pulse(node, ClientAddresses.NONE).whyNot())
           .hasMessageContaining("has stopped")
           .hasMessageNotContaining("/ by zero");

@@ -145,7 +145,7 @@ class CodecFailuresTest {
         .hasMessageContaining("Note.text is null")
         .isInstanceOfSatisfying(
             RefusedException.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.CODEC_FAILED));
-    assertThat(member.node().status().failure()).isEmpty();
+    assertThat(member.node().details().failure()).isEmpty();
   }
 
   @Test

@@ -105,7 +105,7 @@ class FuzzTest {
     until(
         () -> server.connections() == 0 && server.watches() == 0 && server.requestsInFlight() == 0);
     assertThat(get(site.client(server).exec("four"))).isEqualTo("4");
-    assertThat(member.node().status().failure()).isEmpty();
+    assertThat(member.node().details().failure()).isEmpty();
   }
 
   @Test

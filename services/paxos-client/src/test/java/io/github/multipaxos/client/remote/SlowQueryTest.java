@@ -75,7 +75,7 @@ class SlowQueryTest {
     get(remote.exec("add", Site.LONG));
     get(embedded.exec("add", Site.LONG));
     var other = site.member(used % 3 + 1);
-    var ballot = site.node(used).status().ballot();
+    var ballot = site.node(used).details().ballot();
 
     var slow = client.query("slow");
     until(() -> runs.contains("slow"));
@@ -95,7 +95,7 @@ class SlowQueryTest {
     assertThat(get(remote.exec("add", Site.LONG)).value()).isEqualTo("3");
     assertThat(get(embedded.exec("add", Site.LONG)).value()).isEqualTo("4");
     assertThat(runs).containsExactly("where", "slow", "get");
-    assertThat(other.node().status().ballot()).isEqualTo(ballot);
+    assertThat(other.node().details().ballot()).isEqualTo(ballot);
   }
 
   @Test

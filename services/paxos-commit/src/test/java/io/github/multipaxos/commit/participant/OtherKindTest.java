@@ -303,7 +303,7 @@ class OtherKindTest {
     cluster.kill(1);
     start(1, sessions(Codec.bytes(), new byte[0]));
     cluster.advance(Duration.ofSeconds(2));
-    assertThat(cluster.node(1).status().failure().orElseThrow()).contains("could not decode");
+    assertThat(cluster.node(1).details().failure().orElseThrow()).contains("could not decode");
     cluster.kill(1);
 
     start(1, data);
@@ -339,7 +339,7 @@ class OtherKindTest {
     cluster.advance(Duration.ofSeconds(1));
 
     String message =
-        refusal != null ? refusal.getMessage() : cluster.node(1).status().failure().get();
+        refusal != null ? refusal.getMessage() : cluster.node(1).details().failure().get();
     if (place.equals("log")) {
       assertThat(message).contains("could not decode", "go back to", "refused unless you accept");
     } else {
@@ -628,8 +628,8 @@ class OtherKindTest {
   }
 
   private void assertRefuses(int odd, int healthy, Kind data, Kind started) {
-    assertThat(cluster.node(healthy).status().failure()).isEmpty();
-    assertThat(cluster.node(odd).status().toString())
+    assertThat(cluster.node(healthy).details().failure()).isEmpty();
+    assertThat(cluster.node(odd).details().toString())
         .contains("runs another kind of state machine", "with " + data, "with " + started);
   }
 

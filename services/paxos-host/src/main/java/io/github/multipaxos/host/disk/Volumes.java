@@ -3,7 +3,7 @@ package io.github.multipaxos.host.disk;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.files.TableFiles;
 import io.github.multipaxos.host.options.HostOptions;
-import io.github.multipaxos.log.DirectoryLock;
+import io.github.multipaxos.log.file.DirectoryLock;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.log.tool.StoredReplica;

@@ -1,6 +1,5 @@
 package io.github.multipaxos.host.group;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.disk.GroupNote;
 import io.github.multipaxos.host.disk.GroupNote.Origin;
 import io.github.multipaxos.host.disk.HostDirectory;
@@ -14,6 +13,8 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.node.identity.FoundingPermit;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ public final class Founders {
             .anyMatch(
                 it ->
                     stored.provesVolume(it.getKey())
-                        && !HostedGroup.isEmpty(it.getValue().status()));
+                        && !HostedGroup.isEmpty(NodeHandle.of(it.getValue()).status()));
   }
 
   /** Returns the host's permit to found groups, which a host with data needs no file for. */
@@ -149,7 +150,7 @@ public final class Founders {
         && replicas.all().entrySet().stream()
             .allMatch(
                 it ->
-                    HostedGroup.isEmpty(it.getValue().status())
+                    HostedGroup.isEmpty(NodeHandle.of(it.getValue()).status())
                         || options.hasOwnMembers(it.getKey()));
   }
 
@@ -158,7 +159,8 @@ public final class Founders {
     int listed = options.hosts().stream().mapToInt(it -> it).max().orElse(0);
     return stored.hadNotes()
         || options.joins()
-        || replicas.all().values().stream().anyMatch(it -> it.status().members().lastId() > listed);
+        || replicas.all().values().stream()
+            .anyMatch(it -> NodeHandle.of(it).status().members().lastId() > listed);
   }
 
   /**
@@ -174,7 +176,7 @@ public final class Founders {
       if (hasMain && !HostOptions.isMain(group)) {
         break;
       }
-      NodeStatus status = entry.getValue().status();
+      NodeStatus status = NodeHandle.of(entry.getValue()).status();
       if (status.failure().isEmpty()
           && knowsMembers(status)
           && isComplete(group, status)

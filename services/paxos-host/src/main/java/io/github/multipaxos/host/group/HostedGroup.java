@@ -1,6 +1,5 @@
 package io.github.multipaxos.host.group;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.disk.HostDirectory;
 import io.github.multipaxos.host.disk.Volumes;
@@ -11,6 +10,7 @@ import io.github.multipaxos.host.platform.Platform;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.base.StartProgress;
 import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.node.host.Guest;

@@ -1,7 +1,6 @@
 package io.github.multipaxos.host.inquiry;
 
 import io.github.multipaxos.Consistency;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.disk.GroupNote;
 import io.github.multipaxos.host.disk.GroupNote.Origin;
 import io.github.multipaxos.host.disk.HostDirectory;
@@ -30,6 +29,8 @@ import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -109,7 +110,7 @@ final class GroupKeeper {
   private GroupState opened() {
     return GroupState.opened(
         starts.isAsked(group),
-        HostedGroup.isEmpty(hosted.node().status()),
+        HostedGroup.isEmpty(NodeHandle.of(hosted.node()).status()),
         directory.isElsewhere(group));
   }
 
@@ -136,7 +137,8 @@ final class GroupKeeper {
   /** Returns whether the group takes a share of the host's joining, which fetches snapshots. */
   boolean isFetching() {
     return (state.ticket() != 0
-            || (state instanceof Joining && hosted.node().status().leader().isPresent()))
+            || (state instanceof Joining
+                && NodeHandle.of(hosted.node()).status().leader().isPresent()))
         && !isPaused();
   }
 
@@ -184,7 +186,7 @@ final class GroupKeeper {
     isQuiet = !isFleet; // before the status is read, so that no call of wake() is lost
     SortedMap<Integer, Entry> heard = callers;
     callers = new TreeMap<>();
-    NodeStatus status = hosted.node().status();
+    NodeStatus status = NodeHandle.of(hosted.node()).status();
     if (status.failure().isPresent() && (state.isWaiting() || !isFleet)) {
       return Optional.empty(); // only a fleet restarts to be rid of a replica that has failed
     }
@@ -256,7 +258,7 @@ final class GroupKeeper {
   Optional<Runnable> conclude(
       Answers answers, Optional<String> veto, Findings findings, boolean mayJoin, long now)
       throws IOException {
-    NodeStatus status = hosted.node().status();
+    NodeStatus status = NodeHandle.of(hosted.node()).status();
     if (!HostedGroup.isEmpty(status)) {
       hosted.slot().settle();
     }
@@ -358,7 +360,10 @@ final class GroupKeeper {
   private void onJoined() {
     try {
       directory.clearElsewhere(group);
-      LOG.info("has joined group={} id={}", group, hosted.node().status().identity().node());
+      LOG.info(
+          "has joined group={} id={}",
+          group,
+          NodeHandle.of(hosted.node()).status().identity().node());
       wake();
     } catch (IOException e) {
       LOG.warn("cannot delete a note of group={} cause={}", group, e.toString());
@@ -378,7 +383,8 @@ final class GroupKeeper {
       LOG.info(
           "{} group={} id={}", start.joins() ? "joins" : "founds", group, start.note().replica());
       hosted.open(start);
-      if (!HostedGroup.isWaiting(hosted.node().status())) { // else the node was closed meanwhile
+      if (!HostedGroup.isWaiting(
+          NodeHandle.of(hosted.node()).status())) { // else the node was closed meanwhile
         enter(opened());
       }
     } catch (IOException | RuntimeException e) {

@@ -1,6 +1,5 @@
 package io.github.multipaxos.host.inquiry;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.host.options.Fleet;
 import io.github.multipaxos.host.options.HostOptions;
@@ -12,6 +11,9 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.observe.Details;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -75,7 +77,7 @@ final class GroupLeader {
    */
   Set<Integer> absentHosts(NodeStatus status, Map<Integer, Entry> callers) {
     Set<Integer> hosts = new TreeSet<>();
-    SortedMap<NodeId, Boolean> connected = status.connected();
+    SortedMap<NodeId, Boolean> connected = Details.of(status).connected();
     if (options.fleet().isPresent()) {
       hosts.addAll(options.hosts());
       status.members().members().keySet().stream()
@@ -103,7 +105,7 @@ final class GroupLeader {
     if (members == null || (!request.isDone() && members.epoch() <= requestEpoch)) {
       return;
     }
-    observe(hosted.node().status(), now);
+    observe(NodeHandle.of(hosted.node()).status(), now);
     int size = options.fleet().map(Fleet::size).orElse(0);
     // The last request must have been observed, or the next one could not be told from it.
     if (grants.hasObserved(members)) {

@@ -21,6 +21,7 @@ import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.host.warning.HostWarning.Kind;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.node.host.NodeSlot;
 import io.github.multipaxos.node.peers.Lag;
 import java.util.LinkedHashMap;
@@ -139,7 +140,7 @@ final class GroupWarnings {
         ? Optional.of(
             "the replica %s of the group '%s' must go, since %s"
                 .formatted(
-                    keeper.hosted().node().status().identity().node(),
+                    NodeHandle.of(keeper.hosted().node()).status().identity().node(),
                     keeper.hosted().group(),
                     retiring.why()))
         : Optional.empty();
@@ -155,7 +156,7 @@ final class GroupWarnings {
           ("the replica %s is no member of the group '%s', but stays in %s, because %s. If its data"
                   + " is not needed, empty that volume")
               .formatted(
-                  hosted.node().status().identity().node(),
+                  NodeHandle.of(hosted.node()).status().identity().node(),
                   group,
                   options.directoryOf(group),
                   kept.why()));

@@ -1,7 +1,6 @@
 package io.github.multipaxos.host.inquiry;
 
 import io.github.multipaxos.NodeEvent;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.disk.HostDirectory;
 import io.github.multipaxos.host.group.Founders;
 import io.github.multipaxos.host.group.HostedGroup;
@@ -25,7 +24,9 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.base.Stop;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.node.identity.FoundingPermit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -449,7 +450,7 @@ public final class Inquiries {
   }
 
   private static boolean votes(GroupKeeper keeper) {
-    NodeStatus status = keeper.hosted().node().status();
+    NodeStatus status = NodeHandle.of(keeper.hosted().node()).status();
     return status.leader().isPresent() && status.members().isVoter(status.identity().node());
   }
 

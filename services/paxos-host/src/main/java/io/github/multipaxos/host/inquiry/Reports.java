@@ -1,6 +1,5 @@
 package io.github.multipaxos.host.inquiry;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.disk.HostDirectory;
 import io.github.multipaxos.host.group.HostedGroup;
 import io.github.multipaxos.host.group.Replicas;
@@ -14,6 +13,8 @@ import io.github.multipaxos.host.rules.GroupState.Divided;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +55,8 @@ final class Reports {
     used.removeIf(it -> !keepers.containsKey(it) && !stored.hasIdentity(it));
     for (String group : groups) {
       GroupKeeper keeper = keepers.get(group);
-      boolean isEmpty = keeper != null && HostedGroup.isEmpty(keeper.hosted().node().status());
+      boolean isEmpty =
+          keeper != null && HostedGroup.isEmpty(NodeHandle.of(keeper.hosted().node()).status());
       if (!used.contains(group)
           && !isEmpty // saves reading the directory
           && entryOf(group, keepers, List.of(), false)
@@ -85,7 +87,7 @@ final class Reports {
       return Optional.empty();
     }
     boolean isRestored = keeper != null && keeper.hosted().isRestored();
-    NodeStatus status = keeper == null ? null : keeper.hosted().node().status();
+    NodeStatus status = keeper == null ? null : NodeHandle.of(keeper.hosted().node()).status();
     Path path = options.directoryOf(group);
     Optional<StoredReplica> replica;
     try {

@@ -1,13 +1,13 @@
 package io.github.multipaxos.host.rules;
 
 import io.github.multipaxos.MembershipEdit;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.host.options.ReplicaIds;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.peers.Lag;
 import java.time.Duration;
 import java.util.ArrayList;

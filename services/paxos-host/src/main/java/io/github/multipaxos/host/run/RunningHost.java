@@ -22,7 +22,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.handle.NodeBuilder;
-import io.github.multipaxos.text.parse.Values;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.wrapper.Extensions;
 import java.io.IOException;
 import java.util.Collection;
@@ -128,8 +128,6 @@ final class RunningHost implements HostedGroup.Host {
     }
     options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
     NodeBuilder.of(node).limitTablesByHost(options.of(group), shared);
-    options.of(group).get("suspect-silence", Values::bool).ifPresent(node::suspectSilence);
-    var unused = options.of(group).get("erase-after", it -> node.eraseAfter(Values.duration(it)));
     platform.place(
         group,
         node,
@@ -199,13 +197,14 @@ final class RunningHost implements HostedGroup.Host {
     SortedMap<String, PaxosNode<?, ?>> nodes = replicas.all();
     boolean isServing =
         nodes.containsKey(PaxosHost.MAIN)
-            || nodes.values().stream().anyMatch(it -> it.status().failure().isEmpty());
+            || nodes.values().stream()
+                .anyMatch(it -> NodeHandle.of(it).status().failure().isEmpty());
     return nodes.entrySet().stream()
         .findFirst()
         .filter(it -> !isServing || HostOptions.isMain(it.getKey()))
         .flatMap(
             it ->
-                it.getValue()
+                NodeHandle.of(it.getValue())
                     .status()
                     .failure()
                     .map(why -> "the group '" + it.getKey() + "' has stopped: " + why));

@@ -4,7 +4,6 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
@@ -16,6 +15,9 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Development;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.retry.Failures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -96,7 +98,7 @@ public final class MemberChange {
     Consumer<MembershipEdit> edit = to -> change.accept(to.byHost());
     Optional<ClusterConfiguration> begun =
         nodes.values().stream()
-            .map(it -> it.status().members())
+            .map(it -> NodeHandle.of(it).status().members())
             .filter(ClusterConfiguration::isChanging)
             .findFirst();
     nodes.forEach((group, node) -> plan(new Step(group, node, edit), begun));
@@ -116,7 +118,7 @@ public final class MemberChange {
   }
 
   private void plan(Step step, Optional<ClusterConfiguration> begun) {
-    NodeStatus status = step.node().status();
+    NodeStatus status = NodeHandle.of(step.node()).status();
     try {
       if (status.failure().isPresent()) {
         failures.put(
@@ -200,7 +202,7 @@ public final class MemberChange {
   }
 
   private void add(Step step, NodeStatus status) {
-    MembershipPreview preview = MembershipPreview.of(status, step.edit());
+    MembershipPreview preview = MembershipPreview.of(Details.of(status), step.edit());
     Development.requireAlone(status.identity(), preview.members().members().keySet());
     previews.put(step.group(), preview);
     waiting.add(step);
@@ -260,7 +262,7 @@ public final class MemberChange {
             (read, failure) -> {
               if (failure != null && !isDispute(failure)) {
                 failures.put(it.group(), failure);
-              } else if (it.node().status().members().epoch() != it.epoch()) {
+              } else if (NodeHandle.of(it.node()).status().members().epoch() != it.epoch()) {
                 failures.put(it.group(), unchanged(OUTDATED));
               }
               return true;
@@ -308,7 +310,7 @@ public final class MemberChange {
   }
 
   private static boolean staysVoter(Step step) {
-    NodeStatus status = step.node().status();
+    NodeStatus status = NodeHandle.of(step.node()).status();
     var self =
         edited(status.members(), step.edit()).wanted().members().get(status.identity().node());
     return self != null && self.kind() == Kind.VOTER;
@@ -331,7 +333,7 @@ public final class MemberChange {
   private void finish() {
     leftOut.forEach(
         (group, node) -> {
-          if (node.status().members().lastId() > 0) {
+          if (NodeHandle.of(node).status().members().lastId() > 0) {
             failures.put(group, unchanged(STARTED_LATE));
           }
         });

@@ -1,7 +1,6 @@
 package io.github.multipaxos.host.upkeep;
 
 import io.github.multipaxos.NodeDetails;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.host.disk.GroupNote;
@@ -20,6 +19,8 @@ import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.text.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,15 +125,13 @@ public final class Upkeep {
       SortedMap<String, PaxosNode<?, ?>> nodes) {
     SortedMap<String, NodeDetails> groups = new TreeMap<>(Replicas.MAIN_FIRST);
     nodes.forEach((group, node) -> groups.put(group, node.details()));
-    groups
-        .values()
-        .removeIf(it -> it.status().role() == Role.STOPPED || it.status().failure().isPresent());
+    groups.values().removeIf(it -> it.role() == Role.STOPPED || it.failure().isPresent());
     return groups;
   }
 
   private static SortedMap<String, NodeStatus> statusOf(SortedMap<String, NodeDetails> details) {
     SortedMap<String, NodeStatus> groups = new TreeMap<>(Replicas.MAIN_FIRST);
-    details.forEach((group, its) -> groups.put(group, its.status()));
+    details.forEach((group, its) -> groups.put(group, ((Details) its).status()));
     return groups;
   }
 
@@ -167,11 +166,11 @@ public final class Upkeep {
     List<Led> leaders = new ArrayList<>();
     groups.forEach(
         (group, details) -> {
-          int leader = details.status().leader().map(ReplicaIds::hostOf).orElse(0);
+          int leader = details.leader().map(ReplicaIds::hostOf).orElse(0);
           boolean mayMove =
               spreads.computeIfAbsent(group, options::spreads)
-                  && !details.status().members().isChanging()
-                  && preferredOf(details.status().members().membership()).size() > 1;
+                  && !details.members().isChanging()
+                  && preferredOf(details.members().membership()).size() > 1;
           leaders.add(new Led(group, leader, mayMove ? candidatesOf(details) : Set.of()));
         });
     return leaders;
@@ -188,7 +187,7 @@ public final class Upkeep {
 
   /** Names only voters from which rules E8 and E13 would not take the leadership again. */
   public static Set<Integer> candidatesOf(NodeDetails details) {
-    NodeStatus status = details.status();
+    NodeStatus status = ((Details) details).status();
     Membership members = status.members().membership();
     Set<Integer> hosts = new HashSet<>();
     for (NodeId voter : preferredOf(members)) {
@@ -261,7 +260,7 @@ public final class Upkeep {
             others.add(group);
           }
           for (NodeId joining : status.members().all(Kind.JOINING)) {
-            if (!status.connected().getOrDefault(joining, true)) {
+            if (!Details.of(status).connected().getOrDefault(joining, true)) {
               awaited
                   .computeIfAbsent(ReplicaIds.hostOf(joining), it -> new ArrayList<>())
                   .add(group);

@@ -3,7 +3,6 @@ package io.github.multipaxos.host.rules;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.host.options.ReplicaIds;
 import io.github.multipaxos.model.Ballot;
@@ -16,6 +15,7 @@ import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.peers.Lag;
 import io.github.multipaxos.spi.Traffic;
 import java.time.Duration;

@@ -17,7 +17,7 @@ import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.StateWarnings;
 import io.github.multipaxos.replica.run.TableParts;
 import io.github.multipaxos.replica.run.TableRunner;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineAccess;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.retry.StoredResults;

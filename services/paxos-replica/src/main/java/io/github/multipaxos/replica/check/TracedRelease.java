@@ -15,7 +15,7 @@ import io.github.multipaxos.replica.ReplicaMachine;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.member.ReplicaHandle;
 import io.github.multipaxos.replica.replay.ReplayedMachine;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineAccess;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ValueText;

@@ -5,6 +5,7 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.Futures;
@@ -200,7 +201,9 @@ public final class ReplicaCalls extends CallSource {
     private CompletableFuture<?> send(PaxosClient<?, ?, ?> open, Object read, Headers headers) {
       String key = headers.key();
       if (read instanceof Command<?, ?> command) {
-        return key == null ? open.call(command) : open.call(key, headers.retention(), command);
+        return key == null
+            ? open.call(command)
+            : open.call(command, CallOptions.defaults().withKey(key, headers.retention()));
       } else if (key != null) {
         throw RefusedException.invalid(
             name

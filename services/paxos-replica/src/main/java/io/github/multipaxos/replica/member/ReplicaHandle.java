@@ -2,7 +2,6 @@ package io.github.multipaxos.replica.member;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
@@ -20,6 +19,8 @@ import io.github.multipaxos.client.port.CallSource;
 import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.replica.Delivery;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.ReplicaMachine;
@@ -112,7 +113,7 @@ public final class ReplicaHandle<S, C, R> implements Replica<S, C, R> {
     served.tables().ifPresent(it -> it.tryTimersOn(node));
     trials = new Trials<>(node, served.service(), served, request -> true);
     Ports.of(node).offer(served.times());
-    ownStatus = () -> Optional.of(node.status());
+    ownStatus = () -> Optional.of(NodeHandle.of(node).status());
     migrator =
         served
             .tables()

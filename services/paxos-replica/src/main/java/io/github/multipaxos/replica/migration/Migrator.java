@@ -3,7 +3,6 @@ package io.github.multipaxos.replica.migration;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Grant;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
@@ -11,6 +10,8 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.replica.capacity.Stall;
 import io.github.multipaxos.task.SteppedTask;
 import io.github.multipaxos.wrapper.MigrationName;
@@ -106,7 +107,7 @@ public final class Migrator implements SteppedTask {
     if (migrations.due(Integer.MAX_VALUE).isEmpty()) {
       return Next.END;
     }
-    ClusterConfiguration members = node.status().members();
+    ClusterConfiguration members = NodeHandle.of(node).status().members();
     int version = node.commandVersion();
     MigrationName due = migrations.due(version).orElse(null);
     if (due == null || isPaused(due, version)) {
@@ -222,7 +223,7 @@ public final class Migrator implements SteppedTask {
   /** Returns why a migration does not get on. Called by any thread of any member. */
   public Optional<NodeWarning> warning() {
     Optional<NodeWarning> hang = watch.hang();
-    NodeStatus status = node.status();
+    NodeStatus status = NodeHandle.of(node).status();
     if (hang.isPresent()) {
       // In an idle cluster, only a further slot makes this member lag, so that it hands over.
       if (status.role() == Role.LEADER && status.appliedSlot() == status.chosenSlot()) {

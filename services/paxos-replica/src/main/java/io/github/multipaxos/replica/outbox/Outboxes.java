@@ -1,10 +1,10 @@
 package io.github.multipaxos.replica.outbox;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

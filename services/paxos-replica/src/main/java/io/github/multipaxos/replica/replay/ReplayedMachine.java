@@ -11,7 +11,7 @@ import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.run.RecordRunner;
 import io.github.multipaxos.replica.run.ReplayPlan;
 import io.github.multipaxos.replica.run.ServedMachine;
-import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.session.SessionId;

@@ -7,6 +7,7 @@ import io.github.multipaxos.codec.cbor.CborState;
 import io.github.multipaxos.failure.TimerPolls;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.transaction.MachineFields;
 import io.github.multipaxos.replica.types.MachineAccess;
 import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.replica.types.UncopiedResult;

@@ -6,6 +6,7 @@ import io.github.multipaxos.replica.capacity.TableGauge;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.outbox.OutboxTables;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.CommandCodec;
 import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.replica.types.MachineTypes;

@@ -10,6 +10,7 @@ import io.github.multipaxos.client.logic.SystemClock;
 import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.client.timing.QueryTimer;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.Results;
 import io.github.multipaxos.request.Query;
 import java.util.function.BooleanSupplier;

@@ -16,6 +16,8 @@ import io.github.multipaxos.replica.keys.IdempotencyKeys;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrations;
 import io.github.multipaxos.replica.migration.StepTrial;
+import io.github.multipaxos.replica.timers.TimerTurns;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.CommandCodec;
 import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.replica.types.MachineTypes;

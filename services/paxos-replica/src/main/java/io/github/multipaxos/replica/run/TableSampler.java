@@ -4,6 +4,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.outbox.OutboxTables;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.wrapper.ComponentSums;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableKeys;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.replica.manual;
 
-import io.github.multipaxos.Consistency;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.watch.Update;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +18,7 @@ record BalanceWatcher(
   /** Reads the balance, and watches the events that follow this read. */
   void start() {
     var query = new Bank.Balance(account);
-    var answer = client.call(Consistency.LINEARIZABLE, query, client.options().timeout());
+    var answer = client.call(query, CallOptions.defaults());
     var unused = answer.whenComplete(this::onAnswer);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.TestCluster;
@@ -89,8 +90,12 @@ class RequestsPageTest {
       Optional<Shop.Order> found = client.call(new Shop.Find(order.id())).join();
       String key = "ann:" + UUID.randomUUID();
       var place = new Shop.Place("ann", "milk");
-      Shop.Order first = client.call(key, Duration.ofDays(1), place).join();
-      Shop.Order again = client.call(key, Duration.ofDays(1), place).join(); // the same order
+      Shop.Order first =
+          client.call(place, CallOptions.defaults().withKey(key, Duration.ofDays(1))).join();
+      Shop.Order again =
+          client
+              .call(place, CallOptions.defaults().withKey(key, Duration.ofDays(1)))
+              .join(); // the same order
       var blank = new Shop.Place("ann", "");
 
       assertThat(found).contains(order);

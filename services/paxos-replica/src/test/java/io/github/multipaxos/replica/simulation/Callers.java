@@ -4,6 +4,7 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.replica.simulation.shop.Requests;
@@ -93,7 +94,11 @@ final class Callers {
     return send(
         node,
         keyed.order,
-        () -> clients.get(node.id).busy.call(keyed.key, keyed.retention, command));
+        () ->
+            clients
+                .get(node.id)
+                .busy
+                .call(command, CallOptions.defaults().withKey(keyed.key, keyed.retention)));
   }
 
   /** Sends an urgent command, unless the last one of the member is still under way. */

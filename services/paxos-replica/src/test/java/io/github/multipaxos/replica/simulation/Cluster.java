@@ -199,7 +199,7 @@ final class Cluster {
     }
     // A member that the operator has removed may run on, but owes its callers nothing.
     foremost()
-        .map(it -> it.status().members().members().keySet())
+        .map(it -> it.members().members().keySet())
         .ifPresent(
             ids ->
                 nodes().stream()
@@ -231,27 +231,25 @@ final class Cluster {
   /** Returns the status of the member that leads with the highest ballot. */
   Optional<NodeDetails> leader() {
     return details.values().stream()
-        .filter(it -> it.status().role() == Role.LEADER)
-        .max(Comparator.comparing(it -> it.status().ballot()));
+        .filter(it -> it.role() == Role.LEADER)
+        .max(Comparator.comparing(it -> it.ballot()));
   }
 
   boolean leads(Node node) {
-    return leader().filter(it -> it.status().identity().node().equals(node.nodeId())).isPresent();
+    return leader().filter(it -> it.identity().node().equals(node.nodeId())).isPresent();
   }
 
   /** Returns the status of the member that has applied the most. */
   Optional<NodeDetails> foremost() {
     return replicas().stream()
         .flatMap(it -> detailsOf(it).stream())
-        .max(Comparator.comparingLong(it -> it.status().appliedSlot()));
+        .max(Comparator.comparingLong(it -> it.appliedSlot()));
   }
 
   /** Returns whether a majority of the voters has been healthy since a time. */
   boolean hasMajoritySince(long nanos) {
     Set<NodeId> voters =
-        foremost()
-            .<Set<NodeId>>map(it -> it.status().members().membership().voters())
-            .orElse(Set.of());
+        foremost().<Set<NodeId>>map(it -> it.members().membership().voters()).orElse(Set.of());
     long healthy =
         nodes().stream()
             .filter(it -> voters.contains(it.nodeId()) && it.isHealthySince(nanos))

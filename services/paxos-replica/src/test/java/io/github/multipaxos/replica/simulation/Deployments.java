@@ -66,7 +66,7 @@ final class Deployments {
     finish();
     Stage next = present().stage().next();
     if (next == Stage.CLEAN && cluster.plan.finalizesByHand()) { // The log began at version 1.
-      hands.await("the snapshots", () -> onAll(it -> it.status().snapshotSlot() > 0));
+      hands.await("the snapshots", () -> onAll(it -> it.snapshotSlot() > 0));
     }
     if (random.chance(0.6)) {
       tryMistake(
@@ -97,8 +97,8 @@ final class Deployments {
         () ->
             onAll(
                 it ->
-                    it.status().members().versions().commands() == version
-                        && it.status().members().versions().level() == Versions.NEWEST_LEVEL);
+                    it.members().versions().commands() == version
+                        && it.members().versions().level() == Versions.NEWEST_LEVEL);
     if (cluster.plan.finalizesByHand() && !isActive.getAsBoolean()) {
       cluster.story.tell("the operator finalizes", "version " + version);
       hands.insist(
@@ -115,7 +115,7 @@ final class Deployments {
                             it ->
                                 it.finishedSlot() > 0
                                     && (it.rowsDone() == 0
-                                        || it.finishedSlot() <= its.status().snapshotSlot()))));
+                                        || it.finishedSlot() <= its.snapshotSlot()))));
   }
 
   private boolean onAll(Predicate<NodeDetails> condition) {
@@ -124,7 +124,7 @@ final class Deployments {
   }
 
   private List<Node> leaderLast() {
-    Optional<NodeId> leader = cluster.leader().map(it -> it.status().identity().node());
+    Optional<NodeId> leader = cluster.leader().map(it -> it.identity().node());
     return cluster.replicas().stream()
         .sorted(Comparator.comparing(it -> leader.equals(Optional.of(it.nodeId()))))
         .toList();

@@ -145,8 +145,7 @@ final class Hands {
     List<NodeId> ids = wanted.stream().map(Node::nodeId).sorted().toList();
     Predicate<NodeDetails> isChanged =
         it ->
-            !it.status().members().isChanging()
-                && List.copyOf(it.status().members().members().keySet()).equals(ids);
+            !it.members().isChanging() && List.copyOf(it.members().members().keySet()).equals(ids);
     insist(
         "the members " + ids,
         node -> {

@@ -197,7 +197,7 @@ final class Rates {
   }
 
   private void noteElection(long now) {
-    Ballot present = cluster.leader().map(it -> it.status().ballot()).orElse(ballot);
+    Ballot present = cluster.leader().map(it -> it.ballot()).orElse(ballot);
     if (present.equals(ballot)) {
       return;
     }

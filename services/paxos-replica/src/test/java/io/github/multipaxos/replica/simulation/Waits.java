@@ -52,7 +52,6 @@ final class Waits {
 
   private void check(NodeDetails leader) {
     NodeDetails foremost = cluster.foremost().orElse(leader);
-    Consumer<String> violate = it -> cluster.story.violate("V5", it);
     // A leader that has just caught up cannot tell when the steps in its log were made.
     long now = cluster.nanos();
     boolean hasJustCaughtUp =
@@ -64,11 +63,12 @@ final class Waits {
                         && !it.isHealthySince(now - PATIENCE));
     // Nobody else can count the minute for a sole voter that restarts.
     boolean isSoleAndNew =
-        leader.status().members().membership().voters().size() == 1
+        leader.members().membership().voters().size() == 1
             && cluster.replicas().stream()
                 .filter(cluster::leads)
                 .anyMatch(it -> now - firstLed.computeIfAbsent(it.process, any -> now) < PATIENCE);
-    Consumer<String> blameLeader = hasJustCaughtUp || isSoleAndNew ? it -> {} : violate;
+    Consumer<String> violate = isSoleAndNew ? it -> {} : it -> cluster.story.violate("V5", it);
+    Consumer<String> blameLeader = hasJustCaughtUp ? it -> {} : violate;
     if (cluster.receiver.awaitsRows()) {
       watch(
           "the outbox",
@@ -77,22 +77,21 @@ final class Waits {
           blameLeader);
     }
 
-    int version = foremost.status().members().versions().commands();
+    int version = foremost.members().versions().commands();
     List<MigrationProgress> migrations = foremost.statistics().migrations();
     if (migrations.stream().anyMatch(it -> it.version() <= version && it.finishedSlot() == 0)) {
       long rows = migrations.stream().mapToLong(MigrationProgress::rowsDone).sum();
       watch("a migration", rows, cluster.shows(NodeWarning.MIGRATION_STALLED), blameLeader);
     }
-    Set<NodeId> joining = leader.status().members().all(ConfiguredMember.Kind.JOINING);
+    Set<NodeId> joining = leader.members().all(ConfiguredMember.Kind.JOINING);
     for (Node node : cluster.nodes()) {
       NodeDetails its = cluster.detailsOf(node).orElse(null);
       if (its == null) {
         continue; // Its own alert names a member that is down.
       }
-      boolean leadsIdly =
-          its.status().role() == Role.LEADER && node.process.driven().leaderToken() == 0;
+      boolean leadsIdly = its.role() == Role.LEADER && node.process.driven().leaderToken() == 0;
       if (leadsIdly
-          && its.status().ballot().equals(leader.status().ballot())
+          && its.ballot().equals(leader.ballot())
           && !node.isHealthySince(cluster.nanos())
           && couldLead(node)) {
         watch(
@@ -125,7 +124,7 @@ final class Waits {
       if (foremost.erasing().contains(node.nodeId())) {
         boolean isExplained =
             isNamed(node) || cluster.shows(NodeWarning.NOT_ERASED) || !cluster.isReady(node);
-        watch("the erasure of " + node, its.status().snapshotSlot(), isExplained, violate);
+        watch("the erasure of " + node, its.snapshotSlot(), isExplained, violate);
       }
     }
   }
@@ -135,10 +134,7 @@ final class Waits {
    * has applied is no measure for that, because the leader may be replaying its log too.
    */
   private long behind(Node node, NodeDetails leader) {
-    return cluster
-        .detailsOf(node)
-        .map(it -> leader.status().chosenSlot() - it.status().appliedSlot())
-        .orElse(0L);
+    return cluster.detailsOf(node).map(it -> leader.chosenSlot() - it.appliedSlot()).orElse(0L);
   }
 
   /**

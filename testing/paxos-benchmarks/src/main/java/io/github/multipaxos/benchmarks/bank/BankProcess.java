@@ -58,7 +58,7 @@ final class BankProcess implements Answers {
       case "h2" -> H2Server.serve(directory, request);
       case "member" -> member = startMember(request);
       case "leads" -> {
-        return ok.with("is", Objects.requireNonNull(member).node().status().role() == Role.LEADER);
+        return ok.with("is", Objects.requireNonNull(member).node().details().role() == Role.LEADER);
       }
       case "databases" -> useDatabases(request);
       case "plain" -> {

@@ -74,7 +74,7 @@ final class PaxosLocks implements LockService {
                 .mapToObj(id -> id + "=" + address(placement.port(id, CLIENT_PORT)))
                 .collect(Collectors.joining(",")))
         .start();
-    return () -> endpoint.node().status().role() == Role.LEADER;
+    return () -> endpoint.node().details().role() == Role.LEADER;
   }
 
   @Override

@@ -61,7 +61,7 @@ final class Target {
       startClients();
     } else if (row != Row.GROUPS) {
       for (int i = MEMBERS - 1; i >= 0; i--) {
-        if ((nodes.get(i).status().role() == Role.LEADER) == row.isAtFollowers()) {
+        if ((nodes.get(i).details().role() == Role.LEADER) == row.isAtFollowers()) {
           callers.remove(i);
         }
       }
@@ -113,7 +113,7 @@ final class Target {
 
   private void watch(PaxosNode<?, ?> node) {
     nodes.add(node);
-    AtomicBoolean leads = new AtomicBoolean(node.status().role() == Role.LEADER);
+    AtomicBoolean leads = new AtomicBoolean(node.details().role() == Role.LEADER);
     node.addListener(
         event -> {
           if (event instanceof NodeEvent.RoleChanged changed) {

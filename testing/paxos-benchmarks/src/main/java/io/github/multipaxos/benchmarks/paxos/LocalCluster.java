@@ -43,7 +43,7 @@ public final class LocalCluster<M extends StateMachine<byte[], Boolean>> impleme
 
     /** Returns whether this node is the leader. */
     public boolean leads() {
-      return paxos.status().role() == Role.LEADER;
+      return paxos.details().role() == Role.LEADER;
     }
   }
 

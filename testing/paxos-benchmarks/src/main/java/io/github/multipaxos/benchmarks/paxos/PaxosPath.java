@@ -49,7 +49,7 @@ abstract class PaxosPath extends Paxos {
     return new ReplicaAdapter() {
       @Override
       public boolean leads() {
-        return node.status().role() == Role.LEADER;
+        return node.details().role() == Role.LEADER;
       }
 
       @Override

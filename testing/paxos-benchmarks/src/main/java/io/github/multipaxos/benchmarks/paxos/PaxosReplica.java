@@ -81,7 +81,7 @@ final class PaxosReplica implements ReplicaAdapter {
 
   @Override
   public boolean leads() {
-    return node.status().role() == Role.LEADER;
+    return node.details().role() == Role.LEADER;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.benchmarks.system.Driver;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.benchmarks.system.Workload;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -65,7 +66,7 @@ final class BankProcess {
     replica.whenReady().join();
     Loads loads =
         new Loads(
-            () -> replica.node().status().role() == Role.LEADER,
+            () -> replica.node().details().role() == Role.LEADER,
             (operation, workload) -> driver(replica.client(), operation, workload));
     return request ->
         switch (request.verb()) {
@@ -108,7 +109,10 @@ final class BankProcess {
         switch (operation) {
           case TRANSFER -> () -> client.call(ServiceBank.anyTransfer());
           case KEYED_TRANSFER ->
-              () -> client.call(ServiceBank.anyKey(), RETENTION, ServiceBank.anyTransfer());
+              () ->
+                  client.call(
+                      ServiceBank.anyTransfer(),
+                      CallOptions.defaults().withKey(ServiceBank.anyKey(), RETENTION));
           case READ ->
               () ->
                   client
@@ -118,9 +122,10 @@ final class BankProcess {
               () ->
                   client
                       .call(
-                          Consistency.LEASE,
                           new ServiceBank.Find(ServiceBank.anyAccount()),
-                          client.options().timeout())
+                          CallOptions.defaults()
+                              .withConsistency(Consistency.LEASE)
+                              .withTimeout(client.options().timeout()))
                       .thenApply(it -> it.value().orElseThrow());
         });
   }

@@ -124,7 +124,7 @@ final class MemberProcess implements Answers {
     switch (request.verb()) {
       case "yield" -> {
         replica.whenReady().join();
-        if (id != 1 && replica.node().status().role() == Role.LEADER) {
+        if (id != 1 && replica.node().details().role() == Role.LEADER) {
           replica.node().transferLeadership(NodeId.of(1)).join();
         }
       }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks.tables;
 
 import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.replica.Replica;
@@ -70,7 +71,7 @@ final class ServiceProcess implements Answers {
     for (Replica<?, ?, ?> replica :
         migrating == null ? List.of(typed, untyped) : List.of(migrating)) {
       replica.whenReady().join();
-      if (id != 1 && replica.node().status().role() == Role.LEADER) {
+      if (id != 1 && replica.node().details().role() == Role.LEADER) {
         replica.node().transferLeadership(NodeId.of(1)).join();
       }
     }
@@ -86,7 +87,12 @@ final class ServiceProcess implements Answers {
       case "key" ->
           run(
               request,
-              it -> typed.client().call(randomKey(), RETENTION, new Services.Add(it, 1, false)),
+              it ->
+                  typed
+                      .client()
+                      .call(
+                          new Services.Add(it, 1, false),
+                          CallOptions.defaults().withKey(randomKey(), RETENTION)),
               null);
       case "outbox" -> run(request, it -> typed.client().call(new Services.Add(it, 1, true)), null);
       case "scan" ->

@@ -65,7 +65,7 @@ public final class FloodedReplica implements Answers {
   public Line answer(Line request) {
     return switch (request.verb()) {
       case "leader" ->
-          Line.of("leader").with("isSelf", node.status().role() == Role.LEADER ? 1 : 0);
+          Line.of("leader").with("isSelf", node.details().role() == Role.LEADER ? 1 : 0);
       case "flood" -> flood(request);
       case "state" -> state();
       default -> throw new IllegalArgumentException("unknown request '" + request.verb() + "'");

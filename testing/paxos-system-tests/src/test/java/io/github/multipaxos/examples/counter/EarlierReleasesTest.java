@@ -38,7 +38,8 @@ class EarlierReleasesTest {
       try (SmallDirectory opened = new SmallDirectory(directory)) {
         assertThat(opened.total()).isEqualTo(SmallDirectory.TOTAL + start);
         assertThat(opened.add(1)).isEqualTo(SmallDirectory.TOTAL + start + 1);
-        assertThat(opened.node().status().members().members().get(NodeId.of(1)).settings().weight())
+        assertThat(
+                opened.node().details().members().members().get(NodeId.of(1)).settings().weight())
             .isEqualTo(SmallDirectory.VOTES);
         opened.node().snapshot().join();
       }

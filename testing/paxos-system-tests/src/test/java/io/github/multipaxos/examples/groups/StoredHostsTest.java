@@ -70,7 +70,7 @@ class StoredHostsTest {
 
   private void assertAllHaveTheirItems() {
     for (PaxosNode<Long, Long> replica : replicas) {
-      assertThat(replica.propose(0L).join()).as("%s", replica.status().identity()).isEqualTo(7);
+      assertThat(replica.propose(0L).join()).as("%s", replica.details().identity()).isEqualTo(7);
     }
   }
 

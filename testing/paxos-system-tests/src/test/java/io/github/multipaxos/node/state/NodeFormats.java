@@ -27,10 +27,13 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.guard.ClusterNote;
+import io.github.multipaxos.node.guard.Milestones;
+import io.github.multipaxos.node.guard.RecordedKind;
+import io.github.multipaxos.node.replicated.ReplicatedState;
 import io.github.multipaxos.node.state.erase.ErasureNote;
 import io.github.multipaxos.node.state.erase.Erasures;
 import io.github.multipaxos.node.state.hash.AppliedResults;
@@ -43,6 +46,7 @@ import io.github.multipaxos.node.state.skip.AppliedMark;
 import io.github.multipaxos.node.state.skip.SlotCursor;
 import io.github.multipaxos.system.formats.Concatenation;
 import io.github.multipaxos.system.formats.Format;
+import io.github.multipaxos.wrapper.CommandName;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -427,7 +431,7 @@ public final class NodeFormats {
     return Codec.longs().encode(state.prefixes().after(SLOTS));
   }
 
-  private static final class NoClients implements ReplicatedState.Outcomes<String> {
+  private static final class NoClients implements Outcomes<String> {
     @Override
     public void applied(CommandRun run, int index, String result) {}
 

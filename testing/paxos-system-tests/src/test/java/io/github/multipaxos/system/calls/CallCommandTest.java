@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.cli.file.FileCommands;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.system.calls.Credits.Request;
 import io.github.multipaxos.system.calls.Credits.State;
@@ -110,7 +111,7 @@ class CallCommandTest {
   void aKeyIsTheOneThatJavaPasses() {
     String key = " \"Zo\u00eb\" 100%+\\ ";
     var topUp = new TopUp("acme", new BigDecimal("2.50"));
-    replica.client().call(key, Duration.ofDays(1), topUp).join();
+    replica.client().call(topUp, CallOptions.defaults().withKey(key, Duration.ofDays(1))).join();
 
     assertThat(paxos(0, "call", "TopUp", TOP_UP, "--key", key, "--retention", "7d"))
         .isEqualTo("2.50");

@@ -2,6 +2,7 @@ package io.github.multipaxos.system.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.system.calls.Caller.Answer;
 import io.github.multipaxos.system.calls.Credits.Label;
@@ -110,7 +111,7 @@ class CallsTest {
   @Test
   void aKeyHasOneOutcomeInJavaAndInEachFormOfItsHeader() throws IOException {
     TopUp topUp = new TopUp("acme", new BigDecimal("2.50"));
-    replica.client().call("Å+\"q\" \\à", DAY, topUp).join();
+    replica.client().call(topUp, CallOptions.defaults().withKey("Å+\"q\" \\à", DAY)).join();
 
     for (String key :
         List.of("Å+\"q\" \\à", "\"Å+\\\"q\\\" \\\\à\"", "%\"%c3%85+%22q%22 \\%c3%a0\"")) {
@@ -118,7 +119,8 @@ class CallsTest {
           .isEqualTo("2.50");
     }
     assertThat(caller.call("TopUp", TOP_UP, "idempotency-key: Å").result()).isEqualTo("5.00");
-    assertThat(replica.client().call("Å", DAY, topUp).join()).isEqualTo("5.00");
+    assertThat(replica.client().call(topUp, CallOptions.defaults().withKey("Å", DAY)).join())
+        .isEqualTo("5.00");
     caller.call("TopUp", "{'tenant':'b','credit':1}", KEY + "Å").problem(409, "KEY_USED", true);
     caller.call("Clear", "", KEY + "Å").problem(409, "KEY_USED", true);
     assertThat(balances()).isEqualTo("{'acme':5.00}");
@@ -127,7 +129,9 @@ class CallsTest {
   @Test
   void theOrderOfAMapOrASetMakesNoOtherCommand() throws IOException {
     Label label = new Label(Map.of("a", 1L, "b", 2L), Set.of("x", "y"));
-    String slot = String.valueOf(replica.client().call("label", DAY, label).join());
+    String slot =
+        String.valueOf(
+            replica.client().call(label, CallOptions.defaults().withKey("label", DAY)).join());
 
     for (String json :
         List.of(

@@ -11,6 +11,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.cli.file.FileCommands;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.codec.DefaultValue;
 import io.github.multipaxos.coordination.Coordination;
@@ -227,7 +228,7 @@ class SeeTheDataTest {
     try (var bank = Replica.builder(new Bank()).node(this::alone).start()) {
       bank.propose(new Deposit("ann", 50), MINUTE).join();
       last = bank.node().snapshot().join();
-      self = bank.node().status().identity();
+      self = bank.node().details().identity();
     }
     List<Decree> decrees = new ArrayList<>();
     StoredData.open(data(), null, line -> {}).readDecrees(0, (slot, it) -> decrees.add(it));
@@ -403,9 +404,17 @@ class SeeTheDataTest {
   void theDumpShowsIdempotencyKeysAndRemovalsAndTheExportNoStoredResult() throws IOException {
     Path backup = directory.resolve("post.backup");
     try (var post = Replica.builder(new Post()).node(this::alone).start()) {
-      post.client().call("key-1", MINUTE, new Write("ann", Instant.EPOCH)).join();
-      post.client().call("key-1", MINUTE, new Write("ann", Instant.EPOCH)).join();
-      assertThat(post.client().call("key-2", MINUTE, new Write("", Instant.EPOCH)))
+      post.client()
+          .call(new Write("ann", Instant.EPOCH), CallOptions.defaults().withKey("key-1", MINUTE))
+          .join();
+      post.client()
+          .call(new Write("ann", Instant.EPOCH), CallOptions.defaults().withKey("key-1", MINUTE))
+          .join();
+      assertThat(
+              post.client()
+                  .call(
+                      new Write("", Instant.EPOCH),
+                      CallOptions.defaults().withKey("key-2", MINUTE)))
           .failsWithin(MINUTE);
       var unused = post.deliver(Letters::mails, (batch, grant) -> {});
       await().atMost(MINUTE).until(() -> post.read(it -> it.mails().isEmpty()).join());

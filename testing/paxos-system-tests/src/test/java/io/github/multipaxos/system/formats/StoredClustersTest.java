@@ -101,7 +101,7 @@ class StoredClustersTest {
       start("fixture", 4, members, expected.written());
       for (Node node : running) {
         assertHasTheKeys(node, expected);
-        assertThat(node.paxos().status().members().membership().voters())
+        assertThat(node.paxos().details().members().membership().voters())
             .containsExactly(NodeId.of(1), NodeId.of(2), NodeId.of(4));
       }
       assertKeepsTimesAndTheSession(running.get(2), expected);
@@ -167,10 +167,10 @@ class StoredClustersTest {
                   IntStream.rangeClosed(1, 40)
                       .mapToObj(it -> (it + ",").repeat(1000))
                       .collect(Collectors.joining())));
-      assertThat(witness.status().snapshotSlot()).isPositive();
+      assertThat(witness.details().snapshotSlot()).isPositive();
     }
 
-    ClusterConfiguration stored = replica.paxos().status().members();
+    ClusterConfiguration stored = replica.paxos().details().members();
     assertThat(stored.versions()).isEqualTo(new Versions(LevelRules.SERVED, 1));
     assertThat(stored.members().values())
         .extracting(ConfiguredMember::settings)
@@ -194,7 +194,7 @@ class StoredClustersTest {
     long total = 400 * 401 / 2;
     for (Node node : running) {
       assertThat(node.apply(new Update.Add(Blob.utf8("total"), 1))).isEqualTo(Reply.of(++total));
-      assertThat(node.paxos().status().members().versions().level()).isEqualTo(LevelRules.SERVED);
+      assertThat(node.paxos().details().members().versions().level()).isEqualTo(LevelRules.SERVED);
     }
   }
 

@@ -65,7 +65,7 @@ class StoredFleetTest {
 
     assertThat(replicas)
         .as("which replicas begin with a snapshot")
-        .map(it -> it.node().status().snapshotSlot() > 0)
+        .map(it -> it.node().details().snapshotSlot() > 0)
         .containsExactly(true, true, false);
     assertAllHave(stored);
 

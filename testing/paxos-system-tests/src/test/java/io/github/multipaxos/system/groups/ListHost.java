@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
@@ -155,9 +155,9 @@ final class ListHost {
     };
   }
 
-  private CompletableFuture<Long> count(Predicate<NodeStatus> condition) {
+  private CompletableFuture<Long> count(Predicate<NodeDetails> condition) {
     return CompletableFuture.completedFuture(
-        host.groups().values().stream().map(PaxosNode::status).filter(condition).count());
+        host.groups().values().stream().map(PaxosNode::details).filter(condition).count());
   }
 
   private static String outcome(Throwable failure) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.codec.cbor.CborState;
@@ -120,7 +121,10 @@ class RedeploymentIT {
           var remote =
               RemoteClient.builder(new Names().service()).seeds(clients).options(patient).start()) {
         member.whenReady().get();
-        member.client().call("key", LONG, new Names.Add("ann")).get();
+        member
+            .client()
+            .call(new Names.Add("ann"), CallOptions.defaults().withKey("key", LONG))
+            .get();
         remote.call(new Names.Add("bob")).get();
         assertThat(remote.call(new Names.All()).get()).containsExactly("ann", "bob");
         locks.lock("billing").acquire(LONG).get().orElseThrow().close();

@@ -8,7 +8,6 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.cli.PaxosCommand;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
-import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.table.Table;
@@ -108,7 +107,7 @@ class OperatorPagesIT {
     start(2, empty, "bootstrap=false\n");
     awaitReady();
 
-    assertThat(hosts.get(2).node().status().identity().node()).hasToString("10003");
+    assertThat(hosts.get(2).node().details().identity().node()).hasToString("10003");
     assertThat(hosts.get(2).read(state -> state.balances().get("ann")).join()).isEqualTo(50);
     run("docs/operate/zones.md", 0);
   }
@@ -122,8 +121,8 @@ class OperatorPagesIT {
             .replace("/etc/bank/status-password", password.toString());
     SSLContext context = SSLContext.getDefault();
 
-    var local = OperationsSettings.from(read(blocks.get(0))).orElseThrow();
-    var open = OperationsSettings.from(read(remote), Optional.of(() -> context)).orElseThrow();
+    var local = OperationsOptions.from(read(blocks.get(0))).orElseThrow();
+    var open = OperationsOptions.from(read(remote), Optional.of(() -> context)).orElseThrow();
 
     assertThat(local.listen().getAddress().isLoopbackAddress()).isTrue();
     assertThat(open.password()).contains("for the operators");

@@ -7,7 +7,8 @@ import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import java.io.IOException;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -91,12 +92,12 @@ class SettingsReferenceTest {
     assertDefaults(NettyOptions.defaults(), NettyOptions.defaults()::with);
   }
 
-  private static void assertDefaults(Record defaults, Function<Settings, Record> with)
+  private static void assertDefaults(Object defaults, Function<Settings, Object> with)
       throws Exception {
     Map<String, JSONObject> settings = settings();
     Map<String, Object> described = new HashMap<>();
-    for (RecordComponent component : defaults.getClass().getRecordComponents()) {
-      if (component.getType() != Optional.class) {
+    for (Field component : defaults.getClass().getDeclaredFields()) {
+      if (component.getType() != Optional.class && !Modifier.isStatic(component.getModifiers())) {
         String key = component.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
         described.put(key, settings.get(key).get("defaultValue"));
       }

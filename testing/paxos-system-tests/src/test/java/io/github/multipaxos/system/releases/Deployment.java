@@ -205,7 +205,7 @@ final class Deployment {
   }
 
   long snapshotSlot(int id) {
-    return members.get(id).node.status().snapshotSlot();
+    return members.get(id).node.details().snapshotSlot();
   }
 
   private boolean isMixed() {

@@ -66,7 +66,7 @@ final class Member {
   }
 
   Optional<String> failure() {
-    return node == null ? Optional.of(refusal) : node.status().failure();
+    return node == null ? Optional.of(refusal) : node.details().failure();
   }
 
   boolean isReady() {

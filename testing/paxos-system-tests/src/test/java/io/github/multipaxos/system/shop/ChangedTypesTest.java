@@ -192,7 +192,7 @@ class ChangedTypesTest {
   }
 
   private Optional<String> failureOf(int id) {
-    return cluster.node(id).status().failure();
+    return cluster.node(id).details().failure();
   }
 
   private List<String> snapshotWarnings(int id) {
@@ -293,8 +293,8 @@ class ChangedTypesTest {
     deploy(Command.class, STAMPED, 1, 2);
 
     assertThat(snapshotWarnings(3)).isEmpty();
-    assertThat(cluster.node(3).status().snapshotSlot())
-        .isEqualTo(cluster.node(3).status().chosenSlot());
+    assertThat(cluster.node(3).details().snapshotSlot())
+        .isEqualTo(cluster.node(3).details().chosenSlot());
   }
 
   @Test
@@ -317,7 +317,7 @@ class ChangedTypesTest {
     deploy(Command.class, STAMPED, 3);
 
     int commands = 0;
-    while (cluster.node(3).status().snapshotSlot() == 0 && commands++ < 100) {
+    while (cluster.node(3).details().snapshotSlot() == 0 && commands++ < 100) {
       propose(1, new Place("x".repeat(1000)));
     }
 
@@ -403,7 +403,7 @@ class ChangedTypesTest {
     cluster.advance(Duration.ofSeconds(40));
 
     assertThat(snapshotWarnings(1)).isEmpty();
-    assertThat(cluster.node(1).status().snapshotSlot()).isPositive();
+    assertThat(cluster.node(1).details().snapshotSlot()).isPositive();
   }
 
   record Totals(Map<String, Long> totals) {}

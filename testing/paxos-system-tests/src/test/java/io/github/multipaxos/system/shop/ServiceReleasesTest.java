@@ -109,7 +109,7 @@ class ServiceReleasesTest {
     assertThat(newAtOld.exec(new Order(5, Optional.empty()), WAIT).join().ids())
         .containsExactly(5L);
     assertThat(List.of(old, upgraded))
-        .allSatisfy(it -> assertThat(it.node().status().failure()).isEmpty());
+        .allSatisfy(it -> assertThat(it.node().details().failure()).isEmpty());
   }
 
   @Test

@@ -75,7 +75,7 @@ class StoredResultsTest {
 
   private void assertThatAllRun() {
     cluster.advance(QUIET);
-    assertThat(List.of(1, 2, 3)).allMatch(id -> cluster.node(id).status().failure().isEmpty());
+    assertThat(List.of(1, 2, 3)).allMatch(id -> cluster.node(id).details().failure().isEmpty());
   }
 
   @Test

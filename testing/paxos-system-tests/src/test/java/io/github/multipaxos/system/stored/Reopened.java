@@ -108,10 +108,10 @@ final class Reopened implements AutoCloseable {
     patiently()
         .untilAsserted(
             () -> {
-              if (!node.status().members().versions().equals(newest)) {
+              if (!node.details().members().versions().equals(newest)) {
                 assertThat(node.changeMembers(MembershipEdit::upgrade)).succeedsWithin(LONG);
               }
-              assertThat(node.status().members().versions()).isEqualTo(newest);
+              assertThat(node.details().members().versions()).isEqualTo(newest);
             });
   }
 }

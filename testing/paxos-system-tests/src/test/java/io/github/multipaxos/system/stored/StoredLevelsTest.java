@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
@@ -127,8 +128,8 @@ class StoredLevelsTest {
       start(other, new Ledger(), "ledger", 3, members);
 
       NodeId third = NodeId.of(3);
-      patiently().until(() -> replica.node().status().peers().get(third).isRefused());
-      assertThat(replica.node().status().peers().get(third).describeProblem(third).orElseThrow())
+      patiently().until(() -> replica.node().details().peers().get(third).isRefused());
+      assertThat(replica.node().details().peers().get(third).describeProblem(third).orElseThrow())
           .contains("another data directory");
       assertThat(replica.read(State::lines).get()).isEqualTo(sample.lines("trace.txt"));
     }
@@ -207,7 +208,11 @@ class StoredLevelsTest {
       Command<Ledger, String> command = key.startsWith("look") ? new Look(name) : new Take(name);
       String outcome;
       try {
-        outcome = replica.client().call(key, Duration.ofDays(30), command).get();
+        outcome =
+            replica
+                .client()
+                .call(command, CallOptions.defaults().withKey(key, Duration.ofDays(30)))
+                .get();
       } catch (ExecutionException e) {
         outcome = e.getCause() instanceof RefusedException it ? it.code() : e.toString();
       }

@@ -131,7 +131,7 @@ final class Dives extends TableMachine<Dives.State, Dives.Dive, Boolean> {
     Dives machine = new Dives();
     try (var replica = Replica.start(machine, Depot.settings(settings))) {
       replica.whenReady().get();
-      long first = replica.node().status().appliedSlot();
+      long first = replica.node().details().appliedSlot();
       Map<Use, Integer> commands = new HashMap<>();
       for (Use use : Use.values()) {
         assertThat(Depot.outcome(replica.propose(new Dive(use, FIRST_USE), Duration.ofMinutes(1))))

@@ -5,6 +5,7 @@ import static io.github.multipaxos.system.tables.DepotCluster.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.system.tables.Shop.Audit;
 import io.github.multipaxos.system.tables.Shop.Forget;
@@ -39,7 +40,9 @@ class RepeatedKeysIT {
 
   private static List<CompletableFuture<Order>> place(
       PaxosClient<?, ?, ?> client, List<String> items) {
-    return items.stream().map(it -> client.call("key of " + it, DAY, new Place(it))).toList();
+    return items.stream()
+        .map(it -> client.call(new Place(it), CallOptions.defaults().withKey("key of " + it, DAY)))
+        .toList();
   }
 
   private static List<Order> join(List<CompletableFuture<Order>> calls) {
@@ -49,7 +52,11 @@ class RepeatedKeysIT {
   /** Keeps more results than stay in the heap, so that the earlier changes reach the database. */
   private static void pad(PaxosClient<?, ?, ?> client, int round) {
     IntStream.range(0, 150)
-        .mapToObj(it -> client.call("pad " + round + "/" + it, DAY, new Place("x".repeat(4000))))
+        .mapToObj(
+            it ->
+                client.call(
+                    new Place("x".repeat(4000)),
+                    CallOptions.defaults().withKey("pad " + round + "/" + it, DAY)))
         .toList()
         .forEach(it -> client.call(new Forget(it.join().id())).join());
   }

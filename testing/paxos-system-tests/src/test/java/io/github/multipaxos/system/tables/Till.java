@@ -2,6 +2,7 @@ package io.github.multipaxos.system.tables;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -89,7 +90,13 @@ final class Till extends TableMachine<Till.State, Till.Request, Object> {
     }
 
     private static void pay(PaxosClient<?, ?, ?> client, String name, long number) {
-      expect(number, client.call(name + number, Duration.ofDays(1), new Pay(name, number)).join());
+      expect(
+          number,
+          client
+              .call(
+                  new Pay(name, number),
+                  CallOptions.defaults().withKey(name + number, Duration.ofDays(1)))
+              .join());
     }
 
     private static void expect(long expected, long actual) {

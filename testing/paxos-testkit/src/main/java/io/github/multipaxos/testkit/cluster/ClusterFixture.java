@@ -10,6 +10,8 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
@@ -115,7 +117,10 @@ public abstract class ClusterFixture<T extends AutoCloseable> implements AutoClo
     founders = Members.of(IntStream.rangeClosed(1, size).mapToObj(this::memberOf).toList());
     IntStream.rangeClosed(1, size).forEach(this::start);
     for (int id : running.keySet()) {
-      await(() -> node(id).status().health().isReady() || node(id).status().role() == Role.STOPPED);
+      await(
+          () ->
+              Details.of(NodeHandle.of(node(id)).status()).health().isReady()
+                  || NodeHandle.of(node(id)).status().role() == Role.STOPPED);
     }
     if (clock != null) { // a leader transfers only to a member whose progress it knows
       clock.advance(CONFIG.heartbeat().multipliedBy(2));
@@ -263,7 +268,7 @@ public abstract class ClusterFixture<T extends AutoCloseable> implements AutoClo
   }
 
   private boolean leads(int id) {
-    return node(id).status().role() == Role.LEADER;
+    return NodeHandle.of(node(id)).status().role() == Role.LEADER;
   }
 
   private void await(BooleanSupplier condition) {

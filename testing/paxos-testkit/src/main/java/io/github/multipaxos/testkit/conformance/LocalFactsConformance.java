@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks the {@link LocalFacts} of a log, if it offers them. Part of {@link DurableLogConformance}.
  */
-public interface LocalFactsConformance extends LogFixture {
+interface LocalFactsConformance extends LogFixture {
 
   private static void assertFact(byte[] expected, LogProbe log, String name, String when) {
     assertArrayEquals(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Checks {@link io.github.multipaxos.spi.DurableLog#append} without failures. Part of {@link
  * DurableLogConformance}.
  */
-public interface LogAppendingConformance extends LogFixture {
+interface LogAppendingConformance extends LogFixture {
 
   /** "Callbacks run … in the order of the calls." */
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks {@link io.github.multipaxos.spi.DurableLog#close}. Part of {@link DurableLogConformance}.
  */
-public interface LogClosingConformance extends LogFixture {
+interface LogClosingConformance extends LogFixture {
 
   /** "Makes everything appended durable, runs the callbacks that are due." */
   @Test

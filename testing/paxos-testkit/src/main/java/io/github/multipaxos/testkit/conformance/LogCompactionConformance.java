@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * DurableLogConformance}. Does not check that the log deletes anything, because the log decides how
  * much it deletes, and when.
  */
-public interface LogCompactionConformance extends LogFixture {
+interface LogCompactionConformance extends LogFixture {
 
   /** "The log must keep the records of slots above throughSlot." */
   @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * Checks the behaviour of a log that can no longer guarantee durability. All checks need {@link
  * StorageFaults}. Part of {@link DurableLogConformance}.
  */
-public interface LogFailureConformance extends LogFixture {
+interface LogFailureConformance extends LogFixture {
 
   /**
    * "Notifies its FailureListener", "at most once", with "a sentence that … says what happened".

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks {@link DurableLog#open}. Part of {@link DurableLogConformance}. */
-public interface LogOpeningConformance extends LogFixture {
+interface LogOpeningConformance extends LogFixture {
 
   /** "Opens the log, or creates it if it does not exist." */
   @Test

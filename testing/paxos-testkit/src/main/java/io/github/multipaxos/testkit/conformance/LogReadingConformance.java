@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * Checks {@link io.github.multipaxos.spi.DurableLog#read} and {@link
  * io.github.multipaxos.spi.DurableLog#readVotes}. Part of {@link DurableLogConformance}.
  */
-public interface LogReadingConformance extends LogFixture {
+interface LogReadingConformance extends LogFixture {
 
   /** "Reads the decrees of consecutive slots, beginning with firstSlot." */
   @Test

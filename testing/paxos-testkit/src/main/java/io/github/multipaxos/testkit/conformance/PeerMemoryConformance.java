@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * Checks the {@link io.github.multipaxos.spi.PeerMemory} of a log. Part of {@link
  * DurableLogConformance}.
  */
-public interface PeerMemoryConformance extends LogFixture {
+interface PeerMemoryConformance extends LogFixture {
 
   private static KnownPeer entry(int node, long boot) {
     return new KnownPeer(NodeId.of(node), 100L + node, boot, -boot, LogPosition.NONE);

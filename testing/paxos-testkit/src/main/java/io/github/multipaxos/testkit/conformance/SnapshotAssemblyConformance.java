@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Checks the download of snapshots with {@link io.github.multipaxos.spi.SnapshotStore#assemble}.
  * Part of {@link SnapshotStoreConformance}.
  */
-public interface SnapshotAssemblyConformance extends LogFixture {
+interface SnapshotAssemblyConformance extends LogFixture {
 
   /** "The number of bytes … equals the length of the snapshot only when … complete." */
   @Test

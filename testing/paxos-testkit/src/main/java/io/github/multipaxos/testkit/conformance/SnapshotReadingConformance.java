@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * Checks {@link io.github.multipaxos.spi.SnapshotStore#open} and {@link
  * io.github.multipaxos.spi.SnapshotStore#read}. Part of {@link SnapshotStoreConformance}.
  */
-public interface SnapshotReadingConformance extends LogFixture {
+interface SnapshotReadingConformance extends LogFixture {
 
   /** Opening a snapshot returns all its bytes, whatever its size. */
   @Test

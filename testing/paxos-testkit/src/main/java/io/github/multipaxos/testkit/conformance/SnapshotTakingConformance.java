@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * io.github.multipaxos.spi.SnapshotStore#list} and {@link
  * io.github.multipaxos.spi.SnapshotStore#remove}. Part of {@link SnapshotStoreConformance}.
  */
-public interface SnapshotTakingConformance extends LogFixture {
+interface SnapshotTakingConformance extends LogFixture {
 
   /** "Returns all complete snapshots, newest first." */
   @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.Resources;
 /**
  * Checks {@link io.github.multipaxos.spi.Transport#close}. Part of {@link TransportConformance}.
  */
-public interface TransportClosingConformance extends TransportFixture {
+interface TransportClosingConformance extends TransportFixture {
 
   /** "The receiver is not called afterwards." */
   @Test

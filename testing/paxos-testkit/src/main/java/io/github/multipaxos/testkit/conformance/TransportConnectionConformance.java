@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Checks which nodes are connected, and how connections are reported. Part of {@link
  * TransportConformance}.
  */
-public interface TransportConnectionConformance extends TransportFixture {
+interface TransportConnectionConformance extends TransportFixture {
 
   /** "Returns once the transport listens … The peers need not be running yet." */
   @Test

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Checks which messages are delivered, and how. Part of {@link TransportConformance}. */
-public interface TransportDeliveryConformance extends TransportFixture {
+interface TransportDeliveryConformance extends TransportFixture {
 
   /** "A transport must not alter a message." */
   @Test

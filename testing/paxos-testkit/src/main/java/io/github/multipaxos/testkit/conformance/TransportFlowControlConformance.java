@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * Checks that senders are not blocked, that memory is limited, and that back-pressure works. Part
  * of {@link TransportConformance}.
  */
-public interface TransportFlowControlConformance extends TransportFixture {
+interface TransportFlowControlConformance extends TransportFixture {
 
   /** "Must not block a sender": here, for a peer that is not running. */
   @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * directory than before, or on an older version or a copy of it (rules N2 to N5 and N7). Part of
  * {@link TransportConformance}.
  */
-public interface TransportIdentityConformance extends TransportFixture {
+interface TransportIdentityConformance extends TransportFixture {
 
   /** Returns the boots of a directory in which boot n belongs to process n. */
   private static Boots bootHistory(long boots) {

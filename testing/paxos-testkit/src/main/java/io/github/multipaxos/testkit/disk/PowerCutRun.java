@@ -4,6 +4,8 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
@@ -103,11 +105,12 @@ final class PowerCutRun<C, R> {
     await(
         "the founding of the cluster",
         () ->
-            nodes.node(1).status().members().versions().level() == Versions.NEWEST_LEVEL
-                && nodes.node(1).status().leader().isPresent());
+            NodeHandle.of(nodes.node(1)).status().members().versions().level()
+                    == Versions.NEWEST_LEVEL
+                && NodeHandle.of(nodes.node(1)).status().leader().isPresent());
     catchUp();
     // If the victim led, the reference could be the last to learn of a slot.
-    int leader = nodes.node(1).status().leader().orElseThrow().value();
+    int leader = NodeHandle.of(nodes.node(1)).status().leader().orElseThrow().value();
     if (leader != 1) {
       await("the transfer of leadership", nodes.node(leader).transferLeadership(NodeId.of(1)));
     }
@@ -261,10 +264,11 @@ final class PowerCutRun<C, R> {
   }
 
   private void catchUp() throws IOException {
-    long slot = nodes.node(1).status().appliedSlot();
+    long slot = NodeHandle.of(nodes.node(1)).status().appliedSlot();
     await(
         "catching up",
-        () -> victim.isCut() || nodes.node(Victim.ID).status().appliedSlot() >= slot);
+        () ->
+            victim.isCut() || NodeHandle.of(nodes.node(Victim.ID)).status().appliedSlot() >= slot);
   }
 
   private void snapshot(int id) throws IOException {
@@ -288,7 +292,7 @@ final class PowerCutRun<C, R> {
     for (int ticks = 0; !isDone.getAsBoolean(); ticks++) {
       if (ticks == MAX_TICKS) {
         throw new Defect(
-            what + " does not end: " + nodes.node(1).status().health(),
+            what + " does not end: " + Details.of(NodeHandle.of(nodes.node(1)).status()).health(),
             "an error in the library; please report it");
       }
       tick();
@@ -303,7 +307,7 @@ final class PowerCutRun<C, R> {
     }
     for (int id = 1; id <= 2; id++) {
       Exception thrown = healthy.get(id - 1).thrown();
-      Optional<String> failure = nodes.node(id).status().failure();
+      Optional<String> failure = NodeHandle.of(nodes.node(id)).status().failure();
       if (thrown != null || failure.isPresent()) {
         shared.requireUnchanged();
         throw new Defect(

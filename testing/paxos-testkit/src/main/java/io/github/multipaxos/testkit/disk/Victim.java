@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.disk;
 
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
@@ -94,7 +95,7 @@ final class Victim<C, R> implements AutoCloseable {
       events.add("the node starts and restores the store");
       return;
     }
-    boolean isAhead = slot > nodes.node(ID).status().chosenSlot();
+    boolean isAhead = slot > NodeHandle.of(nodes.node(ID)).status().chosenSlot();
     events.add(
         "the node starts and keeps the store, whose mark is of slot "
             + slot
@@ -130,7 +131,8 @@ final class Victim<C, R> implements AutoCloseable {
         throw new Defect(difference.get(), claim.causeIfWrong);
       }
     }
-    if (store().thrown() != null || (!isCut() && nodes.node(ID).status().failure().isPresent())) {
+    if (store().thrown() != null
+        || (!isCut() && NodeHandle.of(nodes.node(ID)).status().failure().isPresent())) {
       throw failure("the node fails", null);
     }
   }
@@ -142,7 +144,11 @@ final class Victim<C, R> implements AutoCloseable {
       return defect;
     }
     return new Defect(
-        what + ": " + (thrown == null ? nodes.node(ID).status().failure().orElseThrow() : thrown),
+        what
+            + ": "
+            + (thrown == null
+                ? NodeHandle.of(nodes.node(ID)).status().failure().orElseThrow()
+                : thrown),
         lastCut == CutPoint.WITHIN_RESTORE
             ? "the store does not survive an interrupted restoreFrom(). The factory, open() and"
                 + " restoreFrom() must accept any files; open() returns nothing if they are damaged"

@@ -4,7 +4,7 @@ import io.github.multipaxos.log.tool.StoredData;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.apply.ReplayCheck;
 import io.github.multipaxos.node.base.StateMachineFailure;
-import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.replicated.ReplicatedState;
 import io.github.multipaxos.node.state.hash.StateHashes;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.protocol.epoch.OrderComparison;

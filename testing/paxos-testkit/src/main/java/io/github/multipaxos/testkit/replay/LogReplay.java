@@ -10,15 +10,15 @@ import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.node.host.RunningNode;
 import io.github.multipaxos.node.host.Tenancy;
+import io.github.multipaxos.node.replicated.ReplicatedState;
 import io.github.multipaxos.node.state.DeletedCode;
-import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.state.Outcomes;
 import io.github.multipaxos.node.state.hash.StateHashes;
 import io.github.multipaxos.node.state.names.AnswerNames;
 import io.github.multipaxos.node.state.names.MemberNames;
@@ -27,6 +27,7 @@ import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.wrapper.CommandName;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -162,7 +163,7 @@ public final class LogReplay<C, R> {
     }
   }
 
-  private static final class Unanswered<R> implements ReplicatedState.Outcomes<R> {
+  private static final class Unanswered<R> implements Outcomes<R> {
 
     @Override
     public void applied(CommandRun run, int index, R result) {}

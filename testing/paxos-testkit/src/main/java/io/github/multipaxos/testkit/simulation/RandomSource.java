@@ -1,66 +1,53 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.testkit.simulation.engine.Dice;
 import java.util.List;
 
 /**
- * Generates random numbers from a seed, the same on every JVM (SplitMix64: Steele, Lea and Flood,
- * 2014). A fork has its own stream, so the numbers that one component draws do not affect another
- * component.
+ * Generates random numbers from a seed, the same on every JVM. A fork has its own stream, so the
+ * numbers that one component draws do not affect another component.
  */
-public final class RandomSource {
-
-  private static final long GOLDEN = 0x9E3779B97F4A7C15L;
-
-  private long state;
+public final class RandomSource extends Dice {
 
   /** Creates the stream of a seed. */
   public RandomSource(long seed) {
-    this.state = mix(seed);
-  }
-
-  private static long mix(long value) {
-    long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-    mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
-    return mixed ^ (mixed >>> 31);
-  }
-
-  /** Returns a new, independent stream. */
-  public RandomSource fork() {
-    return new RandomSource(nextLong());
+    super(seed);
   }
 
   /** Returns any number of type {@code long}. */
+  @Override
   public long nextLong() {
-    state += GOLDEN;
-    return mix(state);
+    return super.nextLong();
   }
 
   /** Returns a number from 0 to {@code bound - 1}. */
+  @Override
   public long below(long bound) {
-    if (bound <= 0) {
-      throw new IllegalArgumentException("bound must be positive, was " + bound);
-    }
-    return Long.remainderUnsigned(nextLong() >>> 1, bound);
+    return super.below(bound);
   }
 
   /** Returns a number from 0 to {@code bound - 1}. */
+  @Override
   public int below(int bound) {
-    return (int) below((long) bound);
+    return super.below(bound);
   }
 
   /** Returns a number from {@code least} to {@code most}, both inclusive. */
+  @Override
   public long between(long least, long most) {
-    return least + below(most - least + 1);
+    return super.between(least, most);
   }
 
   /** Returns a number from 0 (inclusive) to 1 (exclusive). */
+  @Override
   public double fraction() {
-    return (nextLong() >>> 11) * 0x1.0p-53;
+    return super.fraction();
   }
 
   /** Returns true with this probability. */
+  @Override
   public boolean chance(double probability) {
-    return probability > 0 && fraction() < probability;
+    return super.chance(probability);
   }
 
   /**
@@ -68,8 +55,14 @@ public final class RandomSource {
    * has the long tail of real delays: one number in a hundred is more than four and a half times
    * the mean.
    */
+  @Override
   public long tailed(long least, long mean) {
-    return least + (long) (-Math.log(1 - fraction()) * mean);
+    return super.tailed(least, mean);
+  }
+
+  /** Returns a new, independent stream. */
+  public RandomSource fork() {
+    return new RandomSource(nextLong());
   }
 
   /** Returns a random element of the list. */

@@ -12,7 +12,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.state.CommandTrail;
+import io.github.multipaxos.node.replicated.CommandTrail;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -18,7 +18,6 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.session.OwningSessions;
@@ -31,6 +30,7 @@ import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.wrapper.CommandName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -205,8 +205,8 @@ class SkippedCommandsTest {
     void found() {
       restart("", founders);
       for (int id : founders) {
-        await(() -> node(id).status().members().versions().level() == Versions.NEWEST_LEVEL);
-        await(() -> node(id).status().leader().isPresent());
+        await(() -> node(id).details().members().versions().level() == Versions.NEWEST_LEVEL);
+        await(() -> node(id).details().leader().isPresent());
       }
     }
 
@@ -268,8 +268,8 @@ class SkippedCommandsTest {
     }
 
     String failure(int id) {
-      await(() -> node(id).status().failure().isPresent());
-      return node(id).status().failure().orElseThrow();
+      await(() -> node(id).details().failure().isPresent());
+      return node(id).details().failure().orElseThrow();
     }
   }
 
@@ -515,7 +515,7 @@ class SkippedCommandsTest {
     assertThat(error)
         .containsSubsequence("/ by zero", "It cannot be known whether another member", "skip");
     assertThat(nameIn(cluster.failure(3))).isEqualTo(settingIn(error));
-    assertThat(cluster.node(3).status().snapshotSlot()).isZero();
+    assertThat(cluster.node(3).details().snapshotSlot()).isZero();
     corrected.add(3);
     cluster.restart("", 3);
     assertThat(textOf(cluster, 3)).isEqualTo("a!b");
@@ -690,10 +690,10 @@ class SkippedCommandsTest {
 
     cluster.restart("", 3);
     cluster.await(
-        () -> cluster.node(3).status().failure().isPresent() || texts.get(3).text.equals("a"));
+        () -> cluster.node(3).details().failure().isPresent() || texts.get(3).text.equals("a"));
     cluster
         .node(3)
-        .status()
+        .details()
         .failure()
         .ifPresent(it -> assertThat(settingIn(it)).isEqualTo(setting));
     cluster.restart(setting, 3);
@@ -712,7 +712,7 @@ class SkippedCommandsTest {
     String setting = settingIn(with.stopWith(List.of("a", "!")));
     with.restart(setting, 1, 2, 4);
     with.write("b");
-    with.await(() -> with.node(4).status().snapshotSlot() > 0);
+    with.await(() -> with.node(4).details().snapshotSlot() > 0);
 
     with.restart("", 3, 5);
     with.add(it -> it.add(5, "memory:5"));
@@ -725,9 +725,9 @@ class SkippedCommandsTest {
   void exposeAMemberThatHasAppliedOneAlthoughAllResultsAreEqual() {
     cluster.found();
     texts.get(3).isCorrected = true;
-    long before = cluster.node(3).status().appliedSlot();
+    long before = cluster.node(3).details().appliedSlot();
     String setting = settingIn(cluster.stopWith(List.of("!")));
-    cluster.await(() -> cluster.node(3).status().appliedSlot() > before);
+    cluster.await(() -> cluster.node(3).details().appliedSlot() > before);
     cluster.nodes.isolate(3); // Nobody would skip a command that it reports as applied.
     cluster.restart(setting, 1, 2);
     cluster.write("a");
@@ -810,7 +810,7 @@ class SkippedCommandsTest {
   @Test
   void failForAProposerThatLearnsOfTheSkipFromASnapshot() {
     cluster.found();
-    int leader = cluster.node(1).status().leader().orElseThrow().value();
+    int leader = cluster.node(1).details().leader().orElseThrow().value();
     int proposer = leader % 3 + 1;
     int third = proposer % 3 + 1;
     cluster.nodes.disk(leader).stallSyncs();

@@ -70,7 +70,7 @@ final class Storm<C, R> {
       start(id, Image.EMPTY);
     }
     startWitness();
-    await(() -> nodes.node(1).status().members().versions().level() == Versions.NEWEST_LEVEL);
+    await(() -> nodes.node(1).details().members().versions().level() == Versions.NEWEST_LEVEL);
     int witness = replicas + 1;
     await(nodes.node(1).changeMembers(to -> to.addWitness(witness, "memory:" + witness)));
   }
@@ -202,12 +202,12 @@ final class Storm<C, R> {
   private void tick() throws IOException {
     nodes.advance(SlowTicks.TICK);
     assertThat(differences).isEmpty();
-    assertThat(nodes.node(replicas + 1).status().failure()).isEmpty();
+    assertThat(nodes.node(replicas + 1).details().failure()).isEmpty();
     for (Map.Entry<Integer, WiredStore<C, R>> running : new TreeMap<>(stores).entrySet()) {
       WiredStore.Cut cut = running.getValue().cut();
       assertThat(running.getValue().thrown()).isNull();
       if (cut == null) {
-        assertThat(nodes.node(running.getKey()).status().failure()).isEmpty();
+        assertThat(nodes.node(running.getKey()).details().failure()).isEmpty();
       } else {
         stop(running.getKey(), random.chance(0.5) ? cut.before() : cut.after());
       }

@@ -63,7 +63,7 @@ class ErasureTest {
     cluster.found().pass(30);
     for (int id = 1; id <= size; id++) {
       assertThat(cluster.textsOf(id)).isEqualTo(KEPT);
-      assertThat(cluster.node(id).status().snapshotSlot()).isLessThan(erasure.slot() + 20);
+      assertThat(cluster.node(id).details().snapshotSlot()).isLessThan(erasure.slot() + 20);
       assertThat(cluster.node(id).details().warnings()).isEmpty();
     }
   }
@@ -217,7 +217,7 @@ class ErasureTest {
     Erasure erasure = cluster.node(1).erase().join();
 
     assertThat(erasure.erased()).containsExactly(NodeId.of(1), NodeId.of(2));
-    assertThat(cluster.node(3).status().role()).isEqualTo(Role.STOPPED);
+    assertThat(cluster.node(3).details().role()).isEqualTo(Role.STOPPED);
     assertThat(cluster.snapshotsOf(3)).isEqualTo(before);
   }
 
@@ -323,7 +323,7 @@ class ErasureTest {
     assertThatThrownBy(() -> cluster.node(1).propose(SECRET).join()); // it has no equals sign
     cluster.pass(1);
     Matcher name =
-        Pattern.compile("[0-9]+-[0-9a-f]{16}").matcher(cluster.node(1).status().toString());
+        Pattern.compile("[0-9]+-[0-9a-f]{16}").matcher(cluster.node(1).details().toString());
     assertThat(name.find()).isTrue();
     cluster.crash(1, false);
     cluster.settings = builder -> builder.skipCommands(name.group());
@@ -415,9 +415,9 @@ class ErasureTest {
     for (int id = 1; id <= 3; id++) {
       assertThat(cluster.filesWith(SECRET, id)).isEmpty();
     }
-    long slot = cluster.node(1).status().chosenSlot();
+    long slot = cluster.node(1).details().chosenSlot();
     cluster.pass(130);
-    assertThat(cluster.node(1).status().chosenSlot()).isEqualTo(slot);
+    assertThat(cluster.node(1).details().chosenSlot()).isEqualTo(slot);
   }
 
   @Test

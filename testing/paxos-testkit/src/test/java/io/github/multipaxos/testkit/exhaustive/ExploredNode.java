@@ -1,7 +1,6 @@
 package io.github.multipaxos.testkit.exhaustive;
 
 import io.github.multipaxos.message.Decrees;
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.PreVoteRequest;
@@ -22,6 +21,7 @@ import io.github.multipaxos.protocol.LogWrite;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.LeaseTerms;
 import io.github.multipaxos.protocol.step.ProtocolConfig;

@@ -1,11 +1,11 @@
 package io.github.multipaxos.testkit.exhaustive;
 
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.record.LogRecord;
 import java.util.ArrayList;
 import java.util.HashMap;

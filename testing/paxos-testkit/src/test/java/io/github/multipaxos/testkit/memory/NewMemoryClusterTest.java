@@ -79,10 +79,10 @@ class NewMemoryClusterTest {
   @ValueSource(ints = {1, 3})
   void hasOneIdAndTheNewestLevelOnEveryNode(int nodes) {
     try (var cluster = start(nodes)) {
-      long id = cluster.node(1).status().members().clusterId();
+      long id = cluster.node(1).details().members().clusterId();
 
       for (int node = 1; node <= nodes; node++) {
-        ClusterConfiguration members = cluster.node(node).status().members();
+        ClusterConfiguration members = cluster.node(node).details().members();
         assertThat(members.versions().level()).isEqualTo(Versions.NEWEST_LEVEL);
         assertThat(members.clusterId()).isNotZero().isEqualTo(id);
       }

@@ -167,20 +167,20 @@ class AdmissionTest {
   @CsvSource({"2,5000,1,1", "10,5000,1,1", "2,5000,2,2", "10,5000,1,3", "2,1000,1,1", "10,200,2,2"})
   @Tag("full")
   void servesItsCapacityAndIsNormalSoonAfterwards(int load, int millis, int first, int origins) {
-    var ballot = cluster.node(1).status().ballot();
+    var ballot = cluster.node(1).details().ballot();
     IntFunction<CompletableFuture<?>> command = i -> propose(first + i % origins, ofMillis(millis));
 
     Tally flood = offer(load * CAPACITY, 15, command);
     assertThat(flood.done).isGreaterThan(15 * CAPACITY * 95 / 100);
     assertThat(warns(first)).isTrue();
-    assertThat(cluster.node(first).status().health().isReady()).isTrue();
+    assertThat(cluster.node(first).details().health().isReady()).isTrue();
     offer(CAPACITY / 2, 2, command);
 
     offer(CAPACITY / 2, 2, command).assertAllDoneWithin(ofMillis(100));
     assertThat(flood.other).isLessThan(flood.done / 100);
     assertThat(flood.shedAtOnce).isGreaterThan(flood.shed * 8 / 10);
     assertThat(warns(first)).isFalse();
-    assertThat(cluster.node(1).status().ballot()).isEqualTo(ballot);
+    assertThat(cluster.node(1).details().ballot()).isEqualTo(ballot);
   }
 
   /** The first windows of three nodes hold more work than fits the timeout. */
@@ -318,7 +318,7 @@ class AdmissionTest {
     cluster.advance(TIMEOUT);
     assertThat(commands.other).isEqualTo(commands.offered);
     assertThat(reads.other).isEqualTo(reads.offered);
-    assertThat(cluster.node(2).status().pendingOperations()).isZero();
+    assertThat(cluster.node(2).details().pendingOperations()).isZero();
   }
 
   @Test

@@ -30,7 +30,7 @@ class BackupTest implements Form.Repeated {
   void isTakenOnAnyNodeAndContainsWhatWasAcknowledgedOnAnother() throws IOException {
     try (Cluster<Journal> cluster = on(VIRTUAL).quick(3).start()) {
       cluster.testMember(1).write();
-      long written = cluster.testMember(1).node().status().appliedSlot();
+      long written = cluster.testMember(1).node().details().appliedSlot();
 
       for (int id = 1; id <= 3; id++) {
         Path file = directory.resolve("node-" + id);

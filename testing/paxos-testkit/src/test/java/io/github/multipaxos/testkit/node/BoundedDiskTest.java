@@ -55,8 +55,8 @@ class BoundedDiskTest {
     write(2 * INTERVAL, 2 * INTERVAL);
     assertThat(cluster.disk(1).snapshots().list()).hasSize(2);
     assertThat(parts).as("the parts of one small snapshot").hasSize(1);
-    assertThat(cluster.node(3).status().appliedSlot())
-        .isEqualTo(cluster.node(1).status().appliedSlot());
+    assertThat(cluster.node(3).details().appliedSlot())
+        .isEqualTo(cluster.node(1).details().appliedSlot());
   }
 
   private void write(int commands, int mostVotes) {

@@ -79,6 +79,6 @@ class CallbackTest implements Form.Repeated {
     testMember.events().awaitOne("the node to stop", it -> it instanceof NodeEvent.Stopped);
     Threads.awaitEnd("paxos-" + cluster.name());
     assertThat(testMember.events().all()).endsWith(new NodeEvent.Stopped(Optional.empty()));
-    assertThat(testMember.node().status().pendingOperations()).isZero();
+    assertThat(testMember.node().details().pendingOperations()).isZero();
   }
 }

@@ -38,7 +38,7 @@ class CloseTest {
           cluster.testMember(Cluster.LEADER).config(it -> it.closeTimeout(LONG));
       cluster.startLed();
       String before = leader.write();
-      Ballot ballot = leader.node().status().ballot();
+      Ballot ballot = leader.node().details().ballot();
 
       leader.close();
       TestMember<Journal> successor =
@@ -49,7 +49,7 @@ class CloseTest {
           .last(InstanceOfAssertFactories.type(NodeEvent.RoleChanged.class))
           .extracting(NodeEvent.RoleChanged::role)
           .isEqualTo(Role.FOLLOWER);
-      assertThat(successor.node().status().ballot()).isGreaterThan(ballot);
+      assertThat(successor.node().details().ballot()).isGreaterThan(ballot);
       assertThat(Journals.stabilize(cluster)).contains(before);
     }
   }
@@ -215,10 +215,10 @@ class CloseTest {
 
       node.close();
 
-      assertThat(node.status().role()).isEqualTo(Role.STOPPED);
-      assertThat(node.status().leader()).isEmpty();
-      assertThat(node.status().connected().values()).containsOnly(false);
-      assertThat(node.status().failure()).isEmpty();
+      assertThat(node.details().role()).isEqualTo(Role.STOPPED);
+      assertThat(node.details().leader()).isEmpty();
+      assertThat(node.details().connected().values()).containsOnly(false);
+      assertThat(node.details().failure()).isEmpty();
     }
   }
 
@@ -235,7 +235,7 @@ class CloseTest {
       waiting.join();
 
       assertThat(reason.get().orElseThrow()).contains("bad sector 17");
-      assertThat(testMember.node().status().role()).isEqualTo(Role.STOPPED);
+      assertThat(testMember.node().details().role()).isEqualTo(Role.STOPPED);
     }
   }
 

@@ -97,15 +97,15 @@ class ClosedSocketsTest {
     nodes.values().forEach(node -> node.whenReady().join());
     until(
         () -> {
-          Optional<NodeId> leader = nodes.get(3).status().leader();
+          Optional<NodeId> leader = nodes.get(3).details().leader();
           if (leader.isPresent() && !leader.get().equals(LEADER) && transfer.isDone()) {
             transfer = nodes.get(leader.get().value()).transferLeadership(LEADER);
           }
           return nodes.values().stream()
-              .allMatch(node -> node.status().leader().equals(Optional.of(LEADER)));
+              .allMatch(node -> node.details().leader().equals(Optional.of(LEADER)));
         });
     nodes.get(2).propose(0L).join();
-    led = nodes.get(2).status().ballot();
+    led = nodes.get(2).details().ballot();
   }
 
   private void start(int id) throws IOException {
@@ -184,15 +184,15 @@ class ClosedSocketsTest {
   private void assertLeaderHasStayed() {
     assertThat(nodes.get(1).propose(1L).join()).isEqualTo(1);
     assertThat(nodes.get(3).propose(3L).join()).isEqualTo(3);
-    assertThat(nodes.get(2).status().ballot()).isEqualTo(led);
-    assertThat(nodes.get(3).status().leader()).contains(LEADER);
+    assertThat(nodes.get(2).details().ballot()).isEqualTo(led);
+    assertThat(nodes.get(3).details().leader()).contains(LEADER);
   }
 
   @Test
   void replacesALeaderWhoseSocketsClose() {
     nodes.get(2).close(); // hands nothing over, because its closeTimeout is zero
 
-    until(() -> nodes.get(3).status().leader().filter(it -> !it.equals(LEADER)).isPresent());
+    until(() -> nodes.get(3).details().leader().filter(it -> !it.equals(LEADER)).isPresent());
   }
 
   @Test
@@ -212,7 +212,7 @@ class ClosedSocketsTest {
     awaitHint(3);
 
     heal(1, 3);
-    assertThat(nodes.get(3).status().leader()).contains(LEADER);
+    assertThat(nodes.get(3).details().leader()).contains(LEADER);
     heal(2, 1);
     heal(2, 3);
 

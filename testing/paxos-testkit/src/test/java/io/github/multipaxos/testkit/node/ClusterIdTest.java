@@ -47,7 +47,7 @@ class ClusterIdTest {
   }
 
   private long idAt(int node) {
-    return cluster.node(node).status().members().clusterId();
+    return cluster.node(node).details().members().clusterId();
   }
 
   private CompletableFuture<ClusterConfiguration> change(Consumer<MembershipEdit> edit) {
@@ -63,7 +63,7 @@ class ClusterIdTest {
 
     assertThat(write).isCompletedWithValue(7L);
     assertThat(idAt(1)).isNotZero().isEqualTo(idAt(2)).isEqualTo(idAt(3));
-    assertThat(cluster.node(1).status().members().versions().commands()).isEqualTo(1);
+    assertThat(cluster.node(1).details().members().versions().commands()).isEqualTo(1);
   }
 
   @Test

@@ -124,7 +124,7 @@ class ComparedStatesTest {
   }
 
   private String failure(int id) {
-    return cluster.node(id).status().failure().orElse("");
+    return cluster.node(id).details().failure().orElse("");
   }
 
   private List<String> warnings(int id) {

@@ -110,7 +110,7 @@ class DivergedStatesTest {
     for (PaxosNode<Long, Long> node : nodes) {
       node.snapshot().join();
     }
-    while (nodes.stream().allMatch(node -> node.status().failure().isEmpty())) {
+    while (nodes.stream().allMatch(node -> node.details().failure().isEmpty())) {
       OperationResult.of(nodes.get(0).propose(1L));
     }
     stop();
@@ -134,6 +134,6 @@ class DivergedStatesTest {
       read.add(nodes.get(i).read(Consistency.LINEARIZABLE, () -> total.total).join());
     }
     assertThat(read).containsOnly(read.get(0));
-    assertThat(nodes).allMatch(node -> node.status().failure().isEmpty());
+    assertThat(nodes).allMatch(node -> node.details().failure().isEmpty());
   }
 }

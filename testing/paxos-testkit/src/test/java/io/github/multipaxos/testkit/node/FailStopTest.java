@@ -69,7 +69,7 @@ class FailStopTest implements Form.Repeated {
       String reason = failing.awaitFailure();
 
       assertThat(reason).contains("bad sector 17");
-      assertThat(failing.node().status().failure()).contains(reason);
+      assertThat(failing.node().details().failure()).contains(reason);
       assertThat(OperationResult.of(underWay))
           .isIn(OperationResult.UNKNOWN_AT_STOP, new OperationResult.Done("3:2"));
       assertThat(OperationResult.of(failing.propose("late"))).isEqualTo(OperationResult.STOPPED);
@@ -116,8 +116,8 @@ class FailStopTest implements Form.Repeated {
       assertThat(OperationResult.of(poison)).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
       for (TestMember<Journal> testMember : cluster.testMembers()) {
         assertThat(testMember.machine().commands()).containsExactly(before);
-        assertThat(testMember.node().status().failure()).contains(first(reasons));
-        assertThat(testMember.node().status().pendingOperations()).isZero();
+        assertThat(testMember.node().details().failure()).contains(first(reasons));
+        assertThat(testMember.node().details().pendingOperations()).isZero();
       }
     }
   }
@@ -141,7 +141,7 @@ class FailStopTest implements Form.Repeated {
 
       assertThat(testMember.awaitFailure()).contains("cannot bear poison");
       assertThat(poison).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
-      assertThat(testMember.node().status().appliedSlot()).isEqualTo(slot);
+      assertThat(testMember.node().details().appliedSlot()).isEqualTo(slot);
     }
   }
 

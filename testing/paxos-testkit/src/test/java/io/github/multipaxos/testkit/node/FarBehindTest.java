@@ -68,7 +68,7 @@ class FarBehindTest {
     cluster.disk(1).damage(index -> slotOf(records.get(index)) == slot, "rot");
 
     cluster.start(1);
-    assertThat(cluster.node(1).status().chosenSlot()).isLessThan(slot);
+    assertThat(cluster.node(1).details().chosenSlot()).isLessThan(slot);
 
     requireCaughtUp(1, 4);
   }
@@ -88,7 +88,7 @@ class FarBehindTest {
           return warnings;
         });
 
-    assertThat(cluster.node(1).status().chosenSlot()).isLessThanOrEqualTo(1);
+    assertThat(cluster.node(1).details().chosenSlot()).isLessThanOrEqualTo(1);
     assertThat(warnings)
         .anyMatch(
             it -> it.contains("remove this node from the cluster, and add one with a new id"));
@@ -131,8 +131,8 @@ class FarBehindTest {
 
   private void requireCaughtUp(int node, int voter) {
     cluster.advance(SETTLED.multipliedBy(2));
-    assertThat(cluster.node(node).status().appliedSlot())
-        .isEqualTo(cluster.node(voter).status().appliedSlot());
+    assertThat(cluster.node(node).details().appliedSlot())
+        .isEqualTo(cluster.node(voter).details().appliedSlot());
   }
 
   private void write(int node, int commands) {

@@ -16,7 +16,7 @@ class FatalErrorTest implements Form.Repeated {
 
   private static void assertStops(TestMember<Journal> testMember) {
     assertThat(testMember.awaitFailure()).contains("OutOfMemoryError", MESSAGE);
-    assertThat(testMember.node().status().failure()).isPresent();
+    assertThat(testMember.node().details().failure()).isPresent();
     assertThat(OperationResult.of(testMember.propose("late"))).isEqualTo(OperationResult.STOPPED);
   }
 

@@ -26,7 +26,7 @@ class FirstMembersTest {
   void start() {
     cluster = Echo.cluster(1);
     cluster.advance(TIMEOUT);
-    assertThat(cluster.node(1).status().members().versions()).isNotEqualTo(Versions.FIRST);
+    assertThat(cluster.node(1).details().members().versions()).isNotEqualTo(Versions.FIRST);
   }
 
   private boolean acknowledges(int node) {
@@ -104,6 +104,6 @@ class FirstMembersTest {
     cluster.start(2, it -> it.members(THREE));
 
     assertThat(acknowledges(1)).isTrue();
-    assertThat(cluster.node(1).status().failure()).isEmpty();
+    assertThat(cluster.node(1).details().failure()).isEmpty();
   }
 }

@@ -115,7 +115,7 @@ class FoundingPermitTest {
   private void assertAllWait() {
     cluster.advance(ofSeconds(15));
     for (int id : ids) {
-      assertThat(cluster.node(id).status().chosenSlot()).isZero();
+      assertThat(cluster.node(id).details().chosenSlot()).isZero();
       assertThat(health(id).isLive()).isTrue();
       assertThat(health(id).isReady()).isFalse();
       assertThat(health(id).reasons())
@@ -234,7 +234,7 @@ class FoundingPermitTest {
     Files.createFile(file(2));
     cluster.advance(ofSeconds(15));
 
-    assertThat(cluster.node(2).status().chosenSlot()).isZero();
+    assertThat(cluster.node(2).details().chosenSlot()).isZero();
     assertThat(health(2).reasons())
         .anyMatch(it -> it.contains("all its members must be connected"));
   }
@@ -260,7 +260,7 @@ class FoundingPermitTest {
     start(1);
     cluster.advance(ofSeconds(15));
 
-    assertThat(cluster.node(1).status().chosenSlot()).isZero();
+    assertThat(cluster.node(1).details().chosenSlot()).isZero();
     assertThat(health(1).reasons()).anyMatch(it -> it.contains("cannot delete it"));
   }
 

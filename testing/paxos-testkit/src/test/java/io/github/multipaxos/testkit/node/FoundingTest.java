@@ -10,7 +10,6 @@ import io.github.multipaxos.Grant;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeEvent;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
@@ -19,6 +18,9 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
@@ -75,11 +77,11 @@ class FoundingTest {
   }
 
   private NodeStatus status(int id) {
-    return cluster.node(id).status();
+    return NodeHandle.of(cluster.node(id)).status();
   }
 
   private Versions versionsWhenReady(int id) {
-    driver.await(() -> status(id).health().isReady());
+    driver.await(() -> Details.of(status(id)).health().isReady());
     return status(id).members().versions();
   }
 

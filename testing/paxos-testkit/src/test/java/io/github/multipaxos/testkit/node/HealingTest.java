@@ -29,7 +29,7 @@ class HealingTest {
       cluster.network().healAll();
 
       assertThat(Journals.stabilize(cluster)).contains(command);
-      assertThat(cluster.testMember(Cluster.LEADER).node().status().failure()).isEmpty();
+      assertThat(cluster.testMember(Cluster.LEADER).node().details().failure()).isEmpty();
     }
   }
 

@@ -76,12 +76,12 @@ class InterruptedTransferTest {
     cluster.advance(Duration.ofSeconds(5));
     cluster.kill(LAGGARD);
     work(10, 1, 2);
-    missedThrough = cluster.node(1).status().appliedSlot();
+    missedThrough = cluster.node(1).details().appliedSlot();
     cluster.start(LAGGARD);
   }
 
   private boolean hasCaughtUp() {
-    return cluster.node(LAGGARD).status().appliedSlot() >= missedThrough;
+    return cluster.node(LAGGARD).details().appliedSlot() >= missedThrough;
   }
 
   @Test

@@ -53,7 +53,7 @@ class JoinerWithNoopsTest {
     restartAmongPeersWith(id);
 
     assertThat(change(to -> to.add(4, "memory:4")).isVoter(NodeId.of(4))).isTrue();
-    assertThat(cluster.node(4).status().members().clusterId()).isEqualTo(id);
+    assertThat(cluster.node(4).details().members().clusterId()).isEqualTo(id);
   }
 
   @Test
@@ -67,7 +67,7 @@ class JoinerWithNoopsTest {
 
     restartAmongPeersWith(change(MembershipEdit::upgrade).clusterId());
 
-    assertThat(cluster.node(4).status().members().clusterId()).isZero();
+    assertThat(cluster.node(4).details().members().clusterId()).isZero();
     assertThat(cluster.disk(4).peers().of(NodeId.NOBODY)).isEmpty();
   }
 

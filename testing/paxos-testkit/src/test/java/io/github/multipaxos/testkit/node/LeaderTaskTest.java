@@ -65,7 +65,7 @@ class LeaderTaskTest {
   void movesToTheNextLeaderWithAHigherTokenAndTheWholeState() throws Exception {
     cluster = start(3);
     cluster.node(1).propose("before 0").join();
-    int first = cluster.node(1).status().leader().orElseThrow().value();
+    int first = cluster.node(1).details().leader().orElseThrow().value();
     for (int id = 1; id <= 3; id++) {
       register(id);
     }

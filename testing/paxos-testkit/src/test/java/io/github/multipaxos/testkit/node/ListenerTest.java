@@ -33,8 +33,8 @@ class ListenerTest implements Form.Repeated {
   void tellsTheLifeOfANodeInOrder() {
     Cluster<Journal> cluster = on(VIRTUAL).steady(1).start();
     TestMember<Journal> testMember = cluster.testMember(1);
-    Ballot ballot = testMember.node().status().ballot();
-    ClusterConfiguration founded = testMember.node().status().members();
+    Ballot ballot = testMember.node().details().ballot();
+    ClusterConfiguration founded = testMember.node().details().members();
 
     cluster.close();
 
@@ -59,7 +59,7 @@ class ListenerTest implements Form.Repeated {
       next.events().awaitOne("node 3 to lead", this::isThree);
 
       List<NodeEvent> won = tail(next.events().all(), 2);
-      Ballot ballot = next.node().status().ballot();
+      Ballot ballot = next.node().details().ballot();
       assertThat(won)
           .containsExactly(
               new RoleChanged(Role.LEADER, ballot),
@@ -92,14 +92,14 @@ class ListenerTest implements Form.Repeated {
 
       cluster.testMember(3).close();
       events.awaitOne("node 3 to go", it -> it instanceof MemberDisconnected);
-      boolean isConnected = cluster.testMember(1).node().status().connected().get(three);
+      boolean isConnected = cluster.testMember(1).node().details().connected().get(three);
       cluster.testMember(3).restart();
       events.await(
           "node 3 to come back",
           all -> all.stream().filter(new MemberConnected(three)::equals).count() == 2);
 
       assertThat(isConnected).isFalse();
-      assertThat(cluster.testMember(1).node().status().connected())
+      assertThat(cluster.testMember(1).node().details().connected())
           .isEqualTo(Map.of(NodeId.of(2), true, three, true));
       assertThat(events.all())
           .filteredOn(it -> it instanceof MemberDisconnected)
@@ -124,7 +124,7 @@ class ListenerTest implements Form.Repeated {
                   it instanceof MembersChanged changed
                       && !changed.members().members().containsKey(three));
 
-      assertThat(removed.node().status().members().members()).doesNotContainKey(three);
+      assertThat(removed.node().details().members().members()).doesNotContainKey(three);
       assertThatThrownBy(() -> removed.node().propose("too late").join())
           .hasCauseInstanceOf(RejectedException.class)
           .hasMessageContaining("node 3 is not a member of the cluster any more")
@@ -163,7 +163,7 @@ class ListenerTest implements Form.Repeated {
 
       assertThat(answer.isDone()).isTrue();
       assertThat(testMember.events().all()).hasSize(5).endsWith(new Stopped(Optional.empty()));
-      assertThat(testMember.node().status().failure()).isEmpty();
+      assertThat(testMember.node().details().failure()).isEmpty();
     }
   }
 

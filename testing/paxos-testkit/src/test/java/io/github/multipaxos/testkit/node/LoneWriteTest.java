@@ -56,7 +56,7 @@ class LoneWriteTest {
         assertThat(OperationResult.of(node.propose(i)).isDone()).isTrue();
       }
 
-      assertThat(log.storedBytes(1, node.status().chosenSlot()) / options.blockBytes())
+      assertThat(log.storedBytes(1, node.details().chosenSlot()) / options.blockBytes())
           .isBetween((long) WRITES, (long) WRITES + OTHER_BLOCKS);
     }
   }
@@ -66,11 +66,11 @@ class LoneWriteTest {
   void countsAsABlockTowardsTheNextSnapshot() throws IOException {
     config.snapshotBytes(64L * options.blockBytes());
     try (PaxosNode<Long, Long> node = start(sites.newLog(directory, options))) {
-      for (long i = 0; i < MOST_WRITES && node.status().snapshotSlot() == 0; i++) {
+      for (long i = 0; i < MOST_WRITES && node.details().snapshotSlot() == 0; i++) {
         assertThat(OperationResult.of(node.propose(i)).isDone()).isTrue();
       }
 
-      assertThat(node.status().snapshotSlot()).isPositive();
+      assertThat(node.details().snapshotSlot()).isPositive();
     }
   }
 }

@@ -60,7 +60,7 @@ class LostDirectoryTest {
     for (Site site : List.of(one, two, three)) {
       world
           .driver()
-          .await(() -> site.node().status().awaited().isEmpty() && !site.applied().isEmpty());
+          .await(() -> site.node().details().awaited().isEmpty() && !site.applied().isEmpty());
     }
   }
 
@@ -75,8 +75,8 @@ class LostDirectoryTest {
   void aClusterInWhichEveryDirectoryIsNewComesUp() throws Exception {
     startAll();
 
-    assertThat(three.node().status().awaited()).isEmpty();
-    assertThat(three.node().status().failure()).isEmpty();
+    assertThat(three.node().details().awaited()).isEmpty();
+    assertThat(three.node().details().failure()).isEmpty();
   }
 
   @Test
@@ -87,7 +87,7 @@ class LostDirectoryTest {
     OperationResult answer = OperationResult.of(one.node().propose("alone", Duration.ofSeconds(1)));
 
     assertThat(answer).isEqualTo(OperationResult.NO_LEADER_IN_TIME);
-    assertThat(one.node().status().awaited()).contains(NodeId.of(3));
+    assertThat(one.node().details().awaited()).contains(NodeId.of(3));
     assertThat(one.readLocally()).isEqualTo(new OperationResult.Done(List.of()));
     three.start();
     one.write("together");
@@ -102,7 +102,7 @@ class LostDirectoryTest {
     one.start();
     two.start();
 
-    assertThat(one.node().status().awaited()).isEmpty();
+    assertThat(one.node().details().awaited()).isEmpty();
     one.write("without the third");
   }
 
@@ -118,7 +118,7 @@ class LostDirectoryTest {
     assertThat(three.awaitFailure())
         .contains("permanently rejects this node: node 3 has a different data directory")
         .contains("start it with its own latest directory");
-    assertThat(three.node().status().awaited()).isNotEmpty();
+    assertThat(three.node().details().awaited()).isNotEmpty();
     one.write("without the third");
     three.close();
     three.start();
@@ -212,7 +212,7 @@ class LostDirectoryTest {
 
     returning.start();
 
-    assertThat(returning.node().status().members().membership().voters()).isEqualTo(members.ids());
+    assertThat(returning.node().details().members().membership().voters()).isEqualTo(members.ids());
   }
 
   @Test
@@ -256,7 +256,7 @@ class LostDirectoryTest {
     three.start();
     three.write("later still");
     // A write needs only the leader, but both peers are to know this boot.
-    world.driver().await(() -> !three.node().status().connected().containsValue(false));
+    world.driver().await(() -> !three.node().details().connected().containsValue(false));
     three.close();
     restartPeersOfThree();
 

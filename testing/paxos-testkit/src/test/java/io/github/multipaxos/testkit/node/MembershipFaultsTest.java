@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
@@ -16,6 +15,9 @@ import io.github.multipaxos.message.Message.Routing;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -81,7 +83,7 @@ class MembershipFaultsTest {
     cluster.start(3);
     pass(5000);
 
-    assertThat(cluster.node(2).status().members().members()).hasSize(3);
+    assertThat(cluster.node(2).details().members().members()).hasSize(3);
     var repeated = change(2, to -> to.remove(1));
     pass(5000);
     assertThat(repeated).isCompleted();
@@ -130,7 +132,7 @@ class MembershipFaultsTest {
     assertThat(failureOf(change))
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("without a state machine");
-    assertThat(cluster.node(3).status().failure()).isEmpty();
+    assertThat(cluster.node(3).details().failure()).isEmpty();
   }
 
   /**
@@ -146,7 +148,7 @@ class MembershipFaultsTest {
 
     change(1, to -> to.add(4, "memory:4").add(5, "memory:5").votes(4, 3));
     pass(1000);
-    assertThat(cluster.node(1).status().members().membership().quorums().votes()).isEqualTo(3);
+    assertThat(cluster.node(1).details().members().membership().quorums().votes()).isEqualTo(3);
     assertThatIllegalArgumentException().isThrownBy(() -> change(1, to -> to.votes(1, 3)));
   }
 
@@ -156,22 +158,22 @@ class MembershipFaultsTest {
     start(5, PaxosConfig.builder().upgradeDelay(Duration.ZERO).build());
     load(1000);
     pass(20_000);
-    assertThat(cluster.node(1).status().stalled()).isZero();
+    assertThat(NodeHandle.of(cluster.node(1)).status().stalled()).isZero();
     cluster.network().loseIf(it -> it.to().value() > 2 && it.message() instanceof Accept);
 
     var change = change(1, MembershipEdit::upgrade);
     pass(12_000);
 
     for (int node = 1; node <= 2; node++) {
-      assertThat(cluster.node(node).status().health().isLive()).isTrue();
-      assertThat(cluster.node(node).status().health().isReady()).isFalse();
-      assertThat(cluster.node(node).status().health().reasons())
+      assertThat(cluster.node(node).details().health().isLive()).isTrue();
+      assertThat(cluster.node(node).details().health().isReady()).isFalse();
+      assertThat(cluster.node(node).details().health().reasons())
           .anyMatch(it -> it.startsWith("nothing has been chosen for 11 s"));
     }
     cluster.network().loseIf(it -> false);
     pass(2000);
     assertThat(change).isCompleted();
-    assertThat(cluster.node(1).status().health().isReady()).isTrue();
+    assertThat(cluster.node(1).details().health().isReady()).isTrue();
   }
 
   @Test
@@ -181,7 +183,7 @@ class MembershipFaultsTest {
     cluster.kill(3);
     pass(3000);
 
-    var preview = MembershipPreview.of(cluster.node(1).status(), to -> to.remove(2).remove(3));
+    var preview = MembershipPreview.of(cluster.node(1).details(), to -> to.remove(2).remove(3));
     var change = change(1, to -> to.remove(2).remove(3));
     pass(3500);
     cluster.start(2);
@@ -193,7 +195,7 @@ class MembershipFaultsTest {
     assertThat(failureOf(change))
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("[2, 3] are unreachable");
-    assertThat(cluster.node(1).status().members().members()).hasSize(3);
+    assertThat(cluster.node(1).details().members().members()).hasSize(3);
   }
 
   @Test
@@ -203,15 +205,17 @@ class MembershipFaultsTest {
     stall(3);
     pass(4000);
 
-    NodeStatus status = cluster.node(1).status();
-    assertThat(status.spareVoters()).isZero();
-    assertThat(status.health().reasons()).anyMatch(it -> it.startsWith("node 3 is unreachable"));
+    NodeStatus status = NodeHandle.of(cluster.node(1)).status();
+    assertThat(Details.of(status).spareVoters()).isZero();
+    assertThat(Details.of(status).health().reasons())
+        .anyMatch(it -> it.startsWith("node 3 is unreachable"));
     assertThat(status.peers().get(NodeId.of(3)).describeProblem(NodeId.of(3)).orElseThrow())
         .contains("full or blocked disk");
-    assertThat(MembershipPreview.of(status, to -> to.remove(2)).spareFailures()).isEqualTo(-1);
+    assertThat(MembershipPreview.of(Details.of(status), to -> to.remove(2)).spareFailures())
+        .isEqualTo(-1);
     cluster.network().loseIf(it -> false);
     pass(3000);
-    assertThat(cluster.node(1).status().spareVoters()).isEqualTo(1);
+    assertThat(cluster.node(1).details().spareVoters()).isEqualTo(1);
   }
 
   @Test
@@ -222,7 +226,7 @@ class MembershipFaultsTest {
     cluster.kill(1);
     pass(10_000);
 
-    assertThat(cluster.node(2).status().health().reasons())
+    assertThat(cluster.node(2).details().health().reasons())
         .anyMatch(it -> it.startsWith("no leader yet") && it.contains("start node 1"));
   }
 
@@ -249,8 +253,8 @@ class MembershipFaultsTest {
     cluster.network().loseIf(it -> it.message() instanceof HeartbeatAck);
     load(300);
 
-    assertThat(cluster.node(1).status().health().isReady()).isTrue();
-    assertThat(cluster.node(1).status().spareVoters()).isEqualTo(1);
+    assertThat(cluster.node(1).details().health().isReady()).isTrue();
+    assertThat(cluster.node(1).details().spareVoters()).isEqualTo(1);
   }
 
   @Test
@@ -283,7 +287,7 @@ class MembershipFaultsTest {
     cluster.kill(3);
     pass(300);
 
-    var preview = MembershipPreview.of(cluster.node(1).status(), to -> to.remove(2).remove(3));
+    var preview = MembershipPreview.of(cluster.node(1).details(), to -> to.remove(2).remove(3));
 
     assertThat(preview.spareFailures()).isEqualTo(-1);
   }

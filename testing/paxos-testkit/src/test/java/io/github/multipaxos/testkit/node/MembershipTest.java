@@ -136,7 +136,7 @@ class MembershipTest {
   @Test
   void namesTheDirectoriesOfFirstMembersWhenOneIsRemoved() {
     write(1, 1);
-    int leader = cluster.node(1).status().leader().orElseThrow().value(); // others confirmed it
+    int leader = cluster.node(1).details().leader().orElseThrow().value(); // others confirmed it
     NodeId removed = NodeId.of(leader % 3 + 1);
 
     ClusterConfiguration now =
@@ -144,7 +144,7 @@ class MembershipTest {
 
     NodeId other = NodeId.of(6 - leader - removed.value());
     assertThat(now.members().get(other).incarnation())
-        .isEqualTo(cluster.node(other.value()).status().identity().incarnation());
+        .isEqualTo(cluster.node(other.value()).details().identity().incarnation());
   }
 
   /** It is no member any more while node 5 catches up, and still learns when the change ends. */
@@ -248,15 +248,15 @@ class MembershipTest {
   @Test
   void answersAMemberThatLearnsOfItsChangeFromASnapshot() {
     write(1, 1);
-    int leader = cluster.node(1).status().leader().orElseThrow().value();
+    int leader = cluster.node(1).details().leader().orElseThrow().value();
     int caller = leader % 3 + 1;
     int other = 6 - leader - caller;
     write(other, 1);
     write(caller, 1);
-    long epoch = cluster.node(caller).status().members().epoch();
+    long epoch = cluster.node(caller).details().members().epoch();
     cluster.network().loseIf(sent -> sent.to().value() == caller);
     var change = cluster.node(caller).changeMembers(to -> to.priority(leader, 1));
-    cluster.driver().await(() -> cluster.node(other).status().members().epoch() > epoch);
+    cluster.driver().await(() -> cluster.node(other).details().members().epoch() > epoch);
     for (int snapshots = 0; snapshots < 3; snapshots++) {
       write(leader, 5);
       for (int node : List.of(leader, other)) {

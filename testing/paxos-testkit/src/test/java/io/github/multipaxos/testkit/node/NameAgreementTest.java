@@ -141,18 +141,18 @@ class NameAgreementTest {
   private void assertRunning(int... ids) {
     cluster.advance(Duration.ofSeconds(1));
     for (int id : ids) {
-      assertThat(cluster.node(id).status().failure()).isEmpty();
+      assertThat(cluster.node(id).details().failure()).isEmpty();
     }
   }
 
   @Test
   void rejectsANewNameUntilTheLastMemberIsUpgraded() {
     start(OLD, OLD, NEW);
-    long chosen = cluster.node(3).status().chosenSlot();
+    long chosen = cluster.node(3).details().chosenSlot();
 
     assertUnreadable(propose(3, -1), "member 1 and member 2");
     assertRunning(1, 2, 3);
-    assertThat(cluster.node(3).status().chosenSlot()).isEqualTo(chosen);
+    assertThat(cluster.node(3).details().chosenSlot()).isEqualTo(chosen);
     assertThat(propose(3, 2)).isCompletedWithValue(2L);
     deploy(2, NEW);
     assertUnreadable(propose(2, -3), "member 1");
@@ -160,7 +160,7 @@ class NameAgreementTest {
 
     for (int id = 1; id <= 3; id++) {
       assertThat(propose(id, -id)).isCompletedWithValue((long) -id);
-      assertThat(cluster.node(id).status().pendingOperations()).isZero();
+      assertThat(cluster.node(id).details().pendingOperations()).isZero();
     }
   }
 
@@ -237,12 +237,12 @@ class NameAgreementTest {
     join(4, OLD);
     var unused = change(3, to -> to.add(4, "memory:4"));
 
-    assertThat(cluster.node(4).status().failure())
+    assertThat(cluster.node(4).details().failure())
         .get()
         .asString()
         .contains("need the new release", "member 3 has proposed with another release")
         .doesNotContain("skip-commands");
-    assertThat(cluster.node(3).status().members().membership().voters()).hasSize(3);
+    assertThat(cluster.node(3).details().members().membership().voters()).hasSize(3);
     assertThat(propose(3, -2)).isCompletedWithValue(-2L);
   }
 

@@ -65,12 +65,12 @@ class NamedDirectoryTest {
   /** Node 3 keeps running, because node 4 is not a voter among the members that it knows (N9). */
   private void requireThreeRefusedByFour() {
     cluster.advance(SETTLED);
-    assertThat(cluster.node(4).status().peers().get(NodeId.of(3)).isConnected()).isFalse();
+    assertThat(cluster.node(4).details().peers().get(NodeId.of(3)).isConnected()).isFalse();
   }
 
   private String failureOf(int id) {
     cluster.advance(SETTLED);
-    return cluster.node(id).status().failure().orElse("still running");
+    return cluster.node(id).details().failure().orElse("still running");
   }
 
   @Test
@@ -153,7 +153,7 @@ class NamedDirectoryTest {
 
     cluster.advance(SETTLED);
 
-    assertThat(cluster.node(3).status().chosenSlot()).isZero();
+    assertThat(cluster.node(3).details().chosenSlot()).isZero();
   }
 
   /** Node 2 meets a stranger with id 4, and is cut off while the real node 4 becomes a voter. */
@@ -183,7 +183,7 @@ class NamedDirectoryTest {
   }
 
   private boolean isFourConnectedWithTwo() {
-    return cluster.node(4).status().peers().get(NodeId.of(2)).isConnected();
+    return cluster.node(4).details().peers().get(NodeId.of(2)).isConnected();
   }
 
   @Test
@@ -251,7 +251,7 @@ class NamedDirectoryTest {
     cluster.swapDisk(3, new MemoryDisk(33));
     cluster.start(3);
     cluster.advance(SETTLED);
-    assertThat(cluster.node(3).status().members().epoch()).isPositive();
+    assertThat(cluster.node(3).details().members().epoch()).isPositive();
     cluster.kill(3);
 
     cluster.startAsFirstOf(3, Members.parse("1=memory:1,3=memory:3"));
@@ -259,7 +259,7 @@ class NamedDirectoryTest {
     cluster.advance(SETTLED.multipliedBy(2));
 
     assertThat(write).isCompletedExceptionally();
-    assertThat(cluster.node(3).status().awaited()).containsExactly(NodeId.of(2));
+    assertThat(cluster.node(3).details().awaited()).containsExactly(NodeId.of(2));
   }
 
   /** A transport that knows neither the configuration nor whom its node has met. */

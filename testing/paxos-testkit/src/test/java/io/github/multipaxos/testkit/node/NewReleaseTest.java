@@ -148,7 +148,7 @@ class NewReleaseTest {
 
   private void assertShowsNothingOfTheFee(int id) {
     FeedReader<Long> events =
-        accounts.get(id).feed.reader("", cluster.node(id).status().appliedSlot(), () -> {});
+        accounts.get(id).feed.reader("", cluster.node(id).details().appliedSlot(), () -> {});
     List<Object> seen = new ArrayList<>();
     accounts.get(id).onDigest = () -> seen.add(events.poll(it -> true));
 
@@ -167,7 +167,7 @@ class NewReleaseTest {
 
     assertShowsNothingOfTheFee(2);
 
-    assertThat(cluster.node(2).status().failure()).isPresent();
+    assertThat(cluster.node(2).details().failure()).isPresent();
     assertThat(driver.await(read(1, Consistency.LINEARIZABLE))).isEqualTo(110);
   }
 
@@ -241,7 +241,7 @@ class NewReleaseTest {
 
     assertThat(callsAfterTheFee(2)).allMatch(CompletableFuture::isCompletedExceptionally);
 
-    assertThat(cluster.node(1).status().failure()).isPresent();
+    assertThat(cluster.node(1).details().failure()).isPresent();
     assertThatThrownBy(() -> driver.await(read(2, Consistency.LOCAL)))
         .hasCauseInstanceOf(PaxosException.class);
   }
@@ -288,7 +288,7 @@ class NewReleaseTest {
       start(2, new WithFee());
       CompletableFuture<Void> ready = cluster.node(2).whenReady();
       CompletableFuture<Long> balance = read(2, Consistency.LINEARIZABLE);
-      driver.await(() -> cluster.node(2).status().failure().isPresent());
+      driver.await(() -> cluster.node(2).details().failure().isPresent());
       driver.advance(SETTLED);
 
       assertThat(List.of(ready, balance)).allMatch(CompletableFuture::isCompletedExceptionally);
@@ -301,7 +301,7 @@ class NewReleaseTest {
     Duration usual = timeOfDeposit(2);
     upgrade(2);
     FeedReader<Long> events =
-        accounts.get(2).feed.reader("", cluster.node(2).status().appliedSlot(), () -> {});
+        accounts.get(2).feed.reader("", cluster.node(2).details().appliedSlot(), () -> {});
 
     assertThat(timeOfDeposit(2)).isGreaterThan(usual).isLessThan(ROUND_TRIP.multipliedBy(10));
     assertThat(events.poll(it -> true)).isInstanceOf(Update.Events.class);
@@ -424,7 +424,7 @@ class NewReleaseTest {
     driver.advance(SETTLED);
 
     assertThat(balance).isCompletedExceptionally();
-    assertThat(cluster.node(1).status().failure().orElseThrow()).contains("gives another state");
+    assertThat(cluster.node(1).details().failure().orElseThrow()).contains("gives another state");
     start(1, new Account());
     assertThat(driver.await(read(1, Consistency.LINEARIZABLE))).isEqualTo(110);
   }

@@ -151,7 +151,7 @@ class NoQuorumTest {
       assertThat(proposed).isEqualTo(OperationResult.UNKNOWN_AT_DEADLINE);
       assertThat(asked).isEqualTo(OperationResult.NO_LEADER_IN_TIME);
       assertThat(OperationResult.of(cluster.testMember(1).propose("later")).isDone()).isTrue();
-      assertThat(cluster.testMember(1).node().status().pendingOperations()).isZero();
+      assertThat(cluster.testMember(1).node().details().pendingOperations()).isZero();
     }
   }
 

@@ -69,7 +69,7 @@ class OldDataTest {
   }
 
   private ClusterConfiguration members(int id) {
-    return cluster.node(id).status().members();
+    return cluster.node(id).details().members();
   }
 
   private NodeHealth health(int id) {
@@ -159,7 +159,7 @@ class OldDataTest {
     CompletableFuture<Long> snapshot = cluster.node(1).snapshot();
     driver.advance(Duration.ofSeconds(3));
     assertThat(snapshot).isNotDone();
-    long lastOldSlot = cluster.node(1).status().chosenSlot();
+    long lastOldSlot = cluster.node(1).details().chosenSlot();
     restart(2, Levels.OWN);
 
     assertThat(driver.await(snapshot)).isGreaterThan(lastOldSlot);
@@ -214,7 +214,7 @@ class OldDataTest {
     driver.advance(SETTLED);
 
     assertThat(members(upgraded).versions().level()).isEqualTo(13);
-    assertThat(hashedSlot).hasValue(cluster.node(leader).status().chosenSlot());
+    assertThat(hashedSlot).hasValue(cluster.node(leader).details().chosenSlot());
   }
 
   @Test

@@ -57,7 +57,7 @@ class OverloadTest implements Form.Repeated {
               testMember.read(Journal::size),
               testMember.readLocally(Journal::size));
       boolean isAtOnce = refused.stream().allMatch(CompletableFuture::isDone);
-      int pending = testMember.node().status().pendingOperations();
+      int pending = testMember.node().details().pendingOperations();
       gate.open();
 
       assertThat(isAtOnce).isTrue();
@@ -66,7 +66,7 @@ class OverloadTest implements Form.Repeated {
       assertThat(accepted).allMatch(it -> OperationResult.of(it).isDone());
       assertThat(OperationResult.of(testMember.propose("yes")).isDone()).isTrue();
       assertThat(testMember.machine().commands()).hasSize(9).doesNotContain("no");
-      assertThat(testMember.node().status().pendingOperations()).isZero();
+      assertThat(testMember.node().details().pendingOperations()).isZero();
     }
   }
 
@@ -84,7 +84,7 @@ class OverloadTest implements Form.Repeated {
       CompletableFuture<String> tooMuch = testMember.propose("b".repeat(401));
       CompletableFuture<String> fits = testMember.propose("c".repeat(400));
       boolean isAtOnce = tooMuch.isDone();
-      long pendingBytes = testMember.node().status().pendingBytes();
+      long pendingBytes = testMember.node().details().pendingBytes();
       gate.open();
 
       assertThat(isAtOnce).isTrue();
@@ -93,7 +93,7 @@ class OverloadTest implements Form.Repeated {
       assertThat(OperationResult.of(first).isDone()).isTrue();
       assertThat(OperationResult.of(fits).isDone()).isTrue();
       assertThat(OperationResult.of(testMember.propose("d".repeat(1000))).isDone()).isTrue();
-      assertThat(testMember.node().status().pendingBytes()).isZero();
+      assertThat(testMember.node().details().pendingBytes()).isZero();
     }
   }
 
@@ -192,8 +192,8 @@ class OverloadTest implements Form.Repeated {
       operations.add(testMember.readLocally(Journal::size));
       operations.forEach(OperationResult::of);
 
-      assertThat(testMember.node().status().pendingOperations()).isZero();
-      assertThat(testMember.node().status().pendingBytes()).isZero();
+      assertThat(testMember.node().details().pendingOperations()).isZero();
+      assertThat(testMember.node().details().pendingBytes()).isZero();
     }
   }
 
@@ -210,7 +210,7 @@ class OverloadTest implements Form.Repeated {
           .isInstanceOf(NullPointerException.class);
       assertThatThrownBy(() -> testMember.propose("when?", nullOf(Duration.class)))
           .isInstanceOf(NullPointerException.class);
-      assertThat(testMember.node().status().pendingOperations()).isZero();
+      assertThat(testMember.node().details().pendingOperations()).isZero();
     }
   }
 

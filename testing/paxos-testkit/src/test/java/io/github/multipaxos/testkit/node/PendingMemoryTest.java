@@ -65,7 +65,7 @@ class PendingMemoryTest {
         growth[batch] = growthOfBatch(node);
       }
 
-      assertThat(node.status().pendingOperations()).isEqualTo(BATCHES * BATCH);
+      assertThat(node.details().pendingOperations()).isEqualTo(BATCHES * BATCH);
       // The median, because what earlier tests left may be freed during one of the batches.
       Arrays.sort(growth);
       assertThat(growth[BATCHES / 2] / BATCH).isBetween(64L, 512L);

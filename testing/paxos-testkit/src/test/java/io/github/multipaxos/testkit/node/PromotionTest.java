@@ -40,9 +40,9 @@ class PromotionTest {
   private void requireReplacementWaitsForTheStateMachine() {
     CompletableFuture<?> change = change(to -> to.replace(1, 2, "memory:2"));
     cluster.advance(SETTLED);
-    assertThat(cluster.node(2).status().chosenSlot())
-        .isEqualTo(cluster.node(1).status().chosenSlot());
-    assertThat(cluster.node(1).status().members().membership().voters())
+    assertThat(cluster.node(2).details().chosenSlot())
+        .isEqualTo(cluster.node(1).details().chosenSlot());
+    assertThat(cluster.node(1).details().members().membership().voters())
         .containsExactly(NodeId.of(1));
     write();
 
@@ -71,7 +71,7 @@ class PromotionTest {
     cluster.process(2).holdStateMachine(true);
 
     requireReplacementWaitsForTheStateMachine();
-    assertThat(cluster.node(2).status().snapshotSlot()).isPositive();
+    assertThat(cluster.node(2).details().snapshotSlot()).isPositive();
   }
 
   @Test
@@ -84,7 +84,7 @@ class PromotionTest {
 
     CompletableFuture<?> change = change(to -> to.add(2, "memory:2").remove(1));
     cluster.advance(SETTLED);
-    assertThat(cluster.node(1).status().members().isChanging()).isTrue();
+    assertThat(cluster.node(1).details().members().isChanging()).isTrue();
 
     cluster.process(2).holdStateMachine(false);
     cluster.advance(SETTLED);

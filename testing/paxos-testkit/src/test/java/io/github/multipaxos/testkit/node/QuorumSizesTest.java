@@ -32,7 +32,7 @@ class QuorumSizesTest {
   void goesOnWithASmallAcceptQuorumAndElectsWithALargeOne() {
     change(to -> to.quorums(3, 2));
     cluster.node(1).propose(1L).join();
-    int leader = cluster.node(1).status().leader().orElseThrow().value();
+    int leader = cluster.node(1).details().leader().orElseThrow().value();
     List<Integer> followers =
         IntStream.rangeClosed(1, 4).filter(it -> it != leader).boxed().toList();
     cluster.kill(followers.get(0));
@@ -79,7 +79,7 @@ class QuorumSizesTest {
   private void awaitLeader(int id) {
     cluster
         .driver()
-        .await(() -> cluster.node(1).status().leader().equals(Optional.of(NodeId.of(id))));
+        .await(() -> cluster.node(1).details().leader().equals(Optional.of(NodeId.of(id))));
   }
 
   @Test
@@ -89,11 +89,11 @@ class QuorumSizesTest {
 
     change(to -> to.replace(4, 5, cluster.addressOf(5)));
 
-    assertThat(cluster.node(1).status().members().quorums()).isEqualTo(new Quorums(4, 3, 2));
+    assertThat(cluster.node(1).details().members().quorums()).isEqualTo(new Quorums(4, 3, 2));
     assertThatThrownBy(() -> change(to -> to.add(6, "host-f:1")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("quorums must intersect: prepare=3 plus accept=2");
     change(MembershipEdit::majorityQuorums);
-    assertThat(cluster.node(1).status().members().quorums()).isEqualTo(new Quorums(4, 3, 3));
+    assertThat(cluster.node(1).details().members().quorums()).isEqualTo(new Quorums(4, 3, 3));
   }
 }

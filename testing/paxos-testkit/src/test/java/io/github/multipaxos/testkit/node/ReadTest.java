@@ -129,8 +129,8 @@ class ReadTest {
             .isEqualTo(new OperationResult.Thrown(error));
         assertThat(OperationResult.of(testMember.propose("on " + testMember.id())).isDone())
             .isTrue();
-        assertThat(testMember.node().status().failure()).isEmpty();
-        assertThat(testMember.node().status().pendingOperations()).isZero();
+        assertThat(testMember.node().details().failure()).isEmpty();
+        assertThat(testMember.node().details().pendingOperations()).isZero();
       }
     }
   }

@@ -46,7 +46,7 @@ class ReadinessTest {
       assertThat(cluster.testMember(1).propose("held")).succeedsWithin(PATIENCE);
       gate.awaitSomebody();
       cluster.await("node 3 to lag", () -> !slow.isReady());
-      NodeHealth health = slow.node().status().health();
+      NodeHealth health = slow.node().details().health();
       gate.open();
 
       assertThat(health.isLive()).isTrue();
@@ -71,7 +71,7 @@ class ReadinessTest {
       cluster.network().healAll();
       gate.awaitSomebody();
       cluster.await(
-          "node 3 to lag", () -> away.node().status().transfer().isEmpty() && !away.isReady());
+          "node 3 to lag", () -> away.node().details().transfer().isEmpty() && !away.isReady());
       gate.open();
 
       assertThat(away.node().whenReady()).succeedsWithin(PATIENCE);

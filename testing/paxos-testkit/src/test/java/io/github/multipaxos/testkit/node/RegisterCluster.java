@@ -29,7 +29,7 @@ final class RegisterCluster implements AutoCloseable {
     members.ids().forEach(id -> testMembers.add(new RegisterSeat(id, this)));
     runner.await(
         "all nodes to be ready",
-        () -> testMembers.stream().allMatch(it -> it.register().status().health().isReady()));
+        () -> testMembers.stream().allMatch(it -> it.register().details().health().isReady()));
   }
 
   String name() {

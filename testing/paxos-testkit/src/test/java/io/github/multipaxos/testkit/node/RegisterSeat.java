@@ -76,7 +76,7 @@ final class RegisterSeat {
   }
 
   boolean leads() {
-    return register.status().role() == Role.LEADER;
+    return register.details().role() == Role.LEADER;
   }
 
   /** Returns the claims that its disk has, in the order of the votes for them. */

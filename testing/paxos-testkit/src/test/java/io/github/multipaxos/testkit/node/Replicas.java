@@ -98,7 +98,7 @@ final class Replicas<M extends StateMachine<C, R>, C, R> {
 
   /** Waits until one of these nodes leads, and returns it. */
   int leaderOf(int... ids) {
-    IntPredicate leads = id -> node(id).status().role() == Role.LEADER;
+    IntPredicate leads = id -> node(id).details().role() == Role.LEADER;
     driver().await("a leader", () -> IntStream.of(ids).anyMatch(leads));
     driver().settle();
     return IntStream.of(ids).filter(leads).findFirst().orElseThrow();

@@ -28,7 +28,7 @@ class RestartTest {
       cluster.testMember(3).restart();
 
       assertThat(Journals.stabilize(cluster)).startsWith(before.toArray(String[]::new));
-      assertThat(cluster.testMember(3).node().status().identity().boot()).isEqualTo(2);
+      assertThat(cluster.testMember(3).node().details().identity().boot()).isEqualTo(2);
     }
   }
 

@@ -126,7 +126,7 @@ class RestoringVoterTest {
   void theFirstOfThreeToFinishIsElectedByTheOthers() throws IOException {
     IntStream.rangeClosed(1, 3).forEach(this::restart);
     cluster.advance(ofSeconds(10));
-    assertThat(cluster.node(2).status().leader()).isEmpty();
+    assertThat(cluster.node(2).details().leader()).isEmpty();
 
     finish(2);
     assertThat(cluster.leader()).isEqualTo(2);
@@ -178,25 +178,25 @@ class RestoringVoterTest {
     finish(1);
     finish(2);
     cluster.advance(ofMinutes(6));
-    assertThat(cluster.node(1).status().members().versions().commands()).isEqualTo(1);
+    assertThat(cluster.node(1).details().members().versions().commands()).isEqualTo(1);
 
     finish(3);
     cluster.advance(ofMinutes(6));
-    assertThat(cluster.node(1).status().members().versions().commands()).isEqualTo(2);
+    assertThat(cluster.node(1).details().members().versions().commands()).isEqualTo(2);
   }
 
   @Test
   void aNewerSnapshotWaitsForTheRestore() throws IOException {
-    long own = cluster.node(3).status().snapshotSlot();
+    long own = cluster.node(3).details().snapshotSlot();
     compactWithoutThird();
     restart(3);
     cluster.kill(2);
     writeForSeconds(1, 5);
-    assertThat(cluster.node(3).status().snapshotSlot()).isEqualTo(own);
+    assertThat(cluster.node(3).details().snapshotSlot()).isEqualTo(own);
 
     finish(3);
     write(3);
-    assertThat(cluster.node(3).status().snapshotSlot()).isGreaterThan(own);
+    assertThat(cluster.node(3).details().snapshotSlot()).isGreaterThan(own);
   }
 
   @Test
@@ -210,7 +210,7 @@ class RestoringVoterTest {
 
     restart(1);
     cluster.advance(ofSeconds(10));
-    assertThat(cluster.node(3).status().leader()).isEmpty();
+    assertThat(cluster.node(3).details().leader()).isEmpty();
 
     cluster.process(3).holdStateMachine(false);
     cluster.driver().await(cluster.node(3).whenReady());
@@ -238,7 +238,7 @@ class RestoringVoterTest {
     cluster.start(3);
     cluster.process(3).holdStateMachine(true);
     cluster.advance(ofSeconds(20));
-    assertThat(cluster.node(3).status().role()).isEqualTo(Role.LEADER);
+    assertThat(cluster.node(3).details().role()).isEqualTo(Role.LEADER);
 
     cluster.process(1).stepped().restore();
     cluster.process(2).stepped().restore();
@@ -246,7 +246,7 @@ class RestoringVoterTest {
     var unused = cluster.node(1).changeMembers(MembershipEdit::upgrade);
     cluster.advance(ofSeconds(20));
 
-    assertThat(cluster.node(3).status().role()).isEqualTo(Role.FOLLOWER);
+    assertThat(cluster.node(3).details().role()).isEqualTo(Role.FOLLOWER);
     assertThat(cluster.node(1).commandVersion()).isOne();
   }
 }

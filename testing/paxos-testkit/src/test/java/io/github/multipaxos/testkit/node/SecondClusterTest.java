@@ -9,8 +9,8 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.identity.LocalNode;
+import io.github.multipaxos.node.identity.VoterDirectories;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Handshake;
 import io.github.multipaxos.spi.PeerMemory;
@@ -119,7 +119,7 @@ class SecondClusterTest {
 
   private void requireStoppedForGoodUntilMounted() {
     for (int id = 1; id <= first; id++) {
-      assertThat(cluster.node(id).status().failure().orElse("running")).contains(SECOND_CLUSTER);
+      assertThat(cluster.node(id).details().failure().orElse("running")).contains(SECOND_CLUSTER);
       cluster.kill(id);
     }
     cutOffFirstMembers();
@@ -132,7 +132,7 @@ class SecondClusterTest {
     realDisks.forEach(cluster::swapDisk);
     startFirstMembers();
     assertThat(acknowledges(1)).isTrue();
-    assertThat(cluster.node(1).status().members().members()).hasSize(size);
+    assertThat(cluster.node(1).details().members().members()).hasSize(size);
   }
 
   @ParameterizedTest
@@ -169,7 +169,7 @@ class SecondClusterTest {
   @ValueSource(ints = {1, 2})
   void aPeerThatCallsLateStopsTheSecondClusterEvenAfterItsUpgradeAndRestart(int members) {
     foundSecondCluster(members);
-    assertThat(cluster.node(1).status().members().epoch()).isPositive();
+    assertThat(cluster.node(1).details().members().epoch()).isPositive();
     cluster.kill(1);
     cluster.start(1);
 
@@ -185,7 +185,7 @@ class SecondClusterTest {
     emptyFirstMembers();
     startFirstMembers();
     cluster.advance(REDIAL.dividedBy(2));
-    assertThat(cluster.node(1).status().awaited()).isEmpty();
+    assertThat(cluster.node(1).details().awaited()).isEmpty();
     cluster.kill(1);
     cluster.kill(2);
     startFirstMembers();
@@ -211,7 +211,7 @@ class SecondClusterTest {
     cluster.advance(SETTLED);
 
     assertThat(write).isCompletedExceptionally();
-    assertThat(cluster.node(1).status().failure().orElse("running")).contains(SECOND_CLUSTER);
+    assertThat(cluster.node(1).details().failure().orElse("running")).contains(SECOND_CLUSTER);
   }
 
   /** A memory log cannot say that it is absent, so the first attempt creates it. */
@@ -255,7 +255,7 @@ class SecondClusterTest {
     callFromAnotherCluster(5, 3, 5);
     callFromAnotherCluster(7, 7, 7);
 
-    assertThat(cluster.node(1).status().failure()).isEmpty();
+    assertThat(cluster.node(1).details().failure()).isEmpty();
   }
 
   @Test
@@ -265,7 +265,7 @@ class SecondClusterTest {
 
     callFromAnotherCluster(5, 1, 5);
 
-    assertThat(cluster.node(1).status().failure()).isEmpty();
+    assertThat(cluster.node(1).details().failure()).isEmpty();
   }
 
   @Test
@@ -276,21 +276,21 @@ class SecondClusterTest {
 
     callFromAnotherCluster(2, 1, 3);
 
-    assertThat(cluster.node(1).status().failure()).isEmpty();
+    assertThat(cluster.node(1).details().failure()).isEmpty();
   }
 
   @Test
   void aClusterThatWasTakenForASecondOneContinuesWithTheOption() {
     found(1);
-    long chosen = cluster.node(1).status().chosenSlot();
+    long chosen = cluster.node(1).details().chosenSlot();
     callFromAnotherCluster(2, 1, 3);
-    assertThat(cluster.node(1).status().failure().orElse("running"))
+    assertThat(cluster.node(1).details().failure().orElse("running"))
         .contains("correct its addresses");
     cluster.kill(1);
 
     cluster.start(1, PaxosNode.Builder::existing);
 
     assertThat(acknowledges(1)).isTrue();
-    assertThat(cluster.node(1).status().chosenSlot()).isGreaterThan(chosen);
+    assertThat(cluster.node(1).details().chosenSlot()).isGreaterThan(chosen);
   }
 }

@@ -33,7 +33,7 @@ class ShortageTest {
 
       String after = leader.write();
       assertThat(Journals.stabilize(cluster)).contains(after).doesNotContain("refused");
-      assertThat(leader.node().status().failure()).isEmpty();
+      assertThat(leader.node().details().failure()).isEmpty();
     }
   }
 

@@ -20,8 +20,8 @@ final class Sites {
 
   private static final long DELAY_NANOS = 100_000;
 
-  private final io.github.multipaxos.testkit.simulation.engine.Site simulated =
-      new io.github.multipaxos.testkit.simulation.engine.Site(new RandomSource(1), DELAY_NANOS);
+  private final io.github.multipaxos.testkit.simulation.site.Site simulated =
+      new io.github.multipaxos.testkit.simulation.site.Site(new RandomSource(1), DELAY_NANOS);
 
   Driver driver() {
     return simulated.driver();

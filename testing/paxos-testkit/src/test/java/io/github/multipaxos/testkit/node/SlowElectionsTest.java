@@ -66,7 +66,7 @@ class SlowElectionsTest {
     cluster.driver().elect(1);
     cluster.advance(ofMillis(4000 + random.nextInt(100)));
     elected.clear();
-    first = cluster.node(1).status().ballot();
+    first = cluster.node(1).details().ballot();
     leaderEvents = 0;
   }
 

@@ -32,7 +32,7 @@ class SlowMachineTest implements Form.Repeated {
       proposeMany(cluster.testMember(1));
       int appliedElsewhere = cluster.testMember(1).machine().size();
       int appliedHere = slow.machine().size();
-      boolean isStillUp = slow.node().status().failure().isEmpty();
+      boolean isStillUp = slow.node().details().failure().isEmpty();
       gate.open();
       List<String> applied = Journals.stabilize(cluster);
 

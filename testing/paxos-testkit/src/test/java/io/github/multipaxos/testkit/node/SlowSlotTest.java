@@ -84,7 +84,7 @@ class SlowSlotTest {
   void appliesEachCommandOnceWhileHeartbeatsContinue(int leader, int quickBefore) {
     cluster.startAll().driver().elect(leader);
     propose(1, LongStream.range(-quickBefore, 0).boxed().toList()).forEach(CompletableFuture::join);
-    Ballot ballot = cluster.node(1).status().ballot();
+    Ballot ballot = cluster.node(1).details().ballot();
 
     List<CompletableFuture<Long>> results = propose(1, BATCH);
     cluster.driver().await(() -> !machine.applied.isEmpty());
@@ -100,7 +100,7 @@ class SlowSlotTest {
     assertThat(machine.applied).isEqualTo(BATCH);
     assertThat(results.stream().map(it -> it.getNow(0L))).isEqualTo(BATCH);
     assertThat(read).isCompletedWithValue(BATCH.size());
-    assertThat(cluster.node(3).status().ballot()).isEqualTo(ballot);
+    assertThat(cluster.node(3).details().ballot()).isEqualTo(ballot);
   }
 
   @Test

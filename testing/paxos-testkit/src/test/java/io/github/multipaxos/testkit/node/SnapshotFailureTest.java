@@ -51,7 +51,7 @@ class SnapshotFailureTest {
       assertThat(answer).isEqualTo(STORAGE);
       assertThat(Logs.snapshots(testMember)).isEmpty();
       assertThat(Logs.snapshot(testMember))
-          .isGreaterThanOrEqualTo(testMember.node().status().appliedSlot());
+          .isGreaterThanOrEqualTo(testMember.node().details().appliedSlot());
     }
   }
 
@@ -70,7 +70,7 @@ class SnapshotFailureTest {
       assertThat(answer).isEqualTo(STORAGE);
       assertThat(Logs.snapshots(testMember)).isEmpty();
       assertThat(Logs.snapshot(testMember))
-          .isGreaterThanOrEqualTo(testMember.node().status().appliedSlot());
+          .isGreaterThanOrEqualTo(testMember.node().details().appliedSlot());
     }
   }
 
@@ -80,7 +80,7 @@ class SnapshotFailureTest {
       Logs logs = new Logs(cluster);
       cluster.testMember(1).config(it -> it.snapshotBytes(500));
       TestMember<Journal> testMember = cluster.start().testMember(1);
-      long ofFounding = testMember.node().status().snapshotSlot();
+      long ofFounding = testMember.node().details().snapshotSlot();
       logs.of(testMember).failingSnapshots().fill(true);
 
       while (logs.of(testMember).failingSnapshots().failures().size() < 3) {
@@ -88,14 +88,14 @@ class SnapshotFailureTest {
       }
       OperationResult answer = OperationResult.of(testMember.node().snapshot());
       assertThat(answer).isEqualTo(STORAGE);
-      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(ofFounding);
+      assertThat(testMember.node().details().snapshotSlot()).isEqualTo(ofFounding);
       assertThat(logs.of(testMember).compactions().all()).isEmpty();
       logs.of(testMember).failingSnapshots().fill(false);
       while (logs.of(testMember).compactions().size() == 0) {
         testMember.write();
       }
 
-      assertThat(testMember.node().status().failure()).isEmpty();
+      assertThat(testMember.node().details().failure()).isEmpty();
     }
   }
 
@@ -113,9 +113,9 @@ class SnapshotFailureTest {
       disk.fill(true);
       cluster.network().healAll();
       disk.failures().await("two attempts", all -> all.size() >= 2);
-      assertThat(away.node().status().failure()).isEmpty();
-      assertThat(away.node().status().health().isReady()).isFalse();
-      assertThat(away.node().status().shortage().orElseThrow()).contains("no space left");
+      assertThat(away.node().details().failure()).isEmpty();
+      assertThat(away.node().details().health().isReady()).isFalse();
+      assertThat(away.node().details().shortage().orElseThrow()).contains("no space left");
       assertThat(away.node().details().warnings())
           .extracting(NodeWarning::code)
           .containsExactly(NodeWarning.DOWNLOAD_FAILED);
@@ -125,8 +125,8 @@ class SnapshotFailureTest {
       disk.fill(false);
 
       Journals.stabilize(cluster);
-      assertThat(away.node().status().shortage()).isEmpty();
-      assertThat(away.node().status().snapshotSlot()).isPositive();
+      assertThat(away.node().details().shortage()).isEmpty();
+      assertThat(away.node().details().snapshotSlot()).isPositive();
     }
   }
 

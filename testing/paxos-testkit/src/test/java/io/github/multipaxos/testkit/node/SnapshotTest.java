@@ -3,8 +3,9 @@ package io.github.multipaxos.testkit.node;
 import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.memory.MemorySnapshots;
 import java.util.ArrayList;
@@ -34,14 +35,14 @@ class SnapshotTest implements Form.Repeated {
       write(testMember, 20);
 
       long first = Logs.snapshot(testMember);
-      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(first);
+      assertThat(testMember.node().details().snapshotSlot()).isEqualTo(first);
       write(testMember, 20);
       long second = Logs.snapshot(testMember);
       logs.awaitCompaction(testMember, first);
 
       assertThat(logs.of(testMember).compactions().all()).containsExactly(first);
       assertThat(Logs.snapshots(testMember)).containsExactly(second, first);
-      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(second);
+      assertThat(testMember.node().details().snapshotSlot()).isEqualTo(second);
       assertThat(testMember.disk().durableRecords())
           .noneMatch(record -> isVoteThrough(first, record))
           .anyMatch(record -> isVoteThrough(second, record));
@@ -82,7 +83,7 @@ class SnapshotTest implements Form.Repeated {
 
       assertThat(OperationResult.of(testMember.read(Journal::commands)))
           .isEqualTo(new OperationResult.Done(all));
-      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(slot);
+      assertThat(testMember.node().details().snapshotSlot()).isEqualTo(slot);
       assertThat(logs.of(testMember).readBacks().all())
           .isNotEmpty()
           .allMatch(read -> read.firstSlot() > slot);
@@ -108,7 +109,7 @@ class SnapshotTest implements Form.Repeated {
 
       assertThat(OperationResult.of(testMember.read(Journal::commands)))
           .isEqualTo(new OperationResult.Done(all));
-      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(first);
+      assertThat(testMember.node().details().snapshotSlot()).isEqualTo(first);
       assertThat(Logs.snapshots(testMember)).containsExactly(first);
     }
   }
@@ -127,7 +128,7 @@ class SnapshotTest implements Form.Repeated {
       failing.restart();
 
       assertThat(Journals.stabilize(cluster)).startsWith(all.toArray(String[]::new));
-      NodeStatus status = failing.node().status();
+      NodeStatus status = NodeHandle.of(failing.node()).status();
       assertThat(status.snapshotSlot())
           .isIn(
               Logs.snapshots(cluster.testMember(1)).get(0),
@@ -164,7 +165,7 @@ class SnapshotTest implements Form.Repeated {
       failing.disk().resumeSyncs();
 
       failing.restart();
-      assertThat(failing.node().status().snapshotSlot()).isEqualTo(ahead);
+      assertThat(failing.node().details().snapshotSlot()).isEqualTo(ahead);
       write(cluster.testMember(1), 5); // so that it has written down that more is chosen
       Journals.stabilize(cluster);
       failing.close();
@@ -172,7 +173,7 @@ class SnapshotTest implements Form.Repeated {
       failing.restart();
 
       assertThat(Journals.stabilize(cluster)).containsAll(unsynced);
-      assertThat(failing.node().status().failure()).isEmpty();
+      assertThat(failing.node().details().failure()).isEmpty();
       assertThat(logs.of(failing).failures().all()).isEmpty();
     }
   }

@@ -4,11 +4,12 @@ import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.ErrorCodes;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.SnapshotTransfer;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.memory.MemoryNetwork.SentMessage;
 import java.time.Duration;
 import java.util.List;
@@ -77,7 +78,7 @@ class SnapshotTransferTest {
           .loseIf(
               sent -> {
                 if (sent.message() instanceof SnapshotRequest) {
-                  cluster.testMember(3).node().status().transfer().ifPresent(transfers::add);
+                  cluster.testMember(3).node().details().transfer().ifPresent(transfers::add);
                 }
                 return false;
               });
@@ -96,7 +97,7 @@ class SnapshotTransferTest {
       cluster
           .testMember(3)
           .write(); // its status is told in turn, so the transfer's end is told by now
-      NodeStatus status = cluster.testMember(3).node().status();
+      NodeStatus status = NodeHandle.of(cluster.testMember(3).node()).status();
       assertThat(status.transfer()).isEmpty();
       assertThat(status.snapshotSlot()).isEqualTo(seen.get(0).slot());
     }
@@ -127,8 +128,8 @@ class SnapshotTransferTest {
       cluster.network().healAll();
       cluster.await(
           "a part to be missing",
-          () -> away.node().status().transfer().filter(it -> it.bytes() == 1000).isPresent());
-      SnapshotTransfer half = away.node().status().transfer().orElseThrow();
+          () -> away.node().details().transfer().filter(it -> it.bytes() == 1000).isPresent());
+      SnapshotTransfer half = away.node().details().transfer().orElseThrow();
 
       away.losePower();
       int before = requests.size();
@@ -166,7 +167,7 @@ class SnapshotTransferTest {
 
       assertThat(OperationResult.of(mine)).isEqualTo(RESULT_LOST);
       assertThat(Journals.stabilize(cluster)).containsOnlyOnce("mine");
-      assertThat(cluster.testMember(3).node().status().pendingOperations()).isZero();
+      assertThat(cluster.testMember(3).node().details().pendingOperations()).isZero();
     }
   }
 

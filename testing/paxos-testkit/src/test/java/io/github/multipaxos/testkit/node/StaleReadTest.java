@@ -46,7 +46,7 @@ class StaleReadTest {
       Thread closer = new Thread(slow::close, "closer");
       var node = slow.node();
       closer.start();
-      cluster.await("the protocol to end", () -> node.status().role() == Role.STOPPED);
+      cluster.await("the protocol to end", () -> node.details().role() == Role.STOPPED);
       Threads.awaitWaiting("paxos-" + cluster.name() + "-3-watch");
       second.open();
       closer.join();

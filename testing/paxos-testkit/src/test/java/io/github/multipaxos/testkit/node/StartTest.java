@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;
@@ -66,7 +68,7 @@ class StartTest {
       OperationResult answer = OperationResult.of(node.propose(42L));
 
       assertThat(answer).isEqualTo(new OperationResult.Done(42L));
-      assertThat(node.status().identity().cluster()).isEqualTo(new ClusterId("default"));
+      assertThat(node.details().identity().cluster()).isEqualTo(new ClusterId("default"));
     }
   }
 
@@ -158,7 +160,7 @@ class StartTest {
         }
       }
       cluster.startLed(); // on the same disks and under the same names
-      assertThat(cluster.testMember(1).node().status().identity().boot()).isEqualTo(2);
+      assertThat(cluster.testMember(1).node().details().identity().boot()).isEqualTo(2);
     }
   }
 
@@ -242,7 +244,7 @@ class StartTest {
     Echo echo = new Echo();
     try (PaxosNode<Long, Long> other = complete().start()) {
       assertThatThrownBy(() -> complete(echo).start()).isInstanceOf(IOException.class);
-      assertThat(other.status().failure()).isEmpty();
+      assertThat(other.details().failure()).isEmpty();
     }
 
     try (PaxosNode<Long, Long> node = complete(echo).start()) {
@@ -258,7 +260,7 @@ class StartTest {
     try (PaxosNode<Long, Long> one = complete().members(members).start();
         PaxosNode<Long, Long> two =
             complete().self(2).members(members).log(MemoryLog.threaded(second)).start()) {
-      while (!one.status().awaited().equals(Set.of(NodeId.of(3)))) {
+      while (!one.details().awaited().equals(Set.of(NodeId.of(3)))) {
         OperationResult.of(two.read(Consistency.LOCAL, () -> 0));
       }
 
@@ -279,18 +281,18 @@ class StartTest {
 
       for (TestMember<Journal> testMember : List.of(cluster.testMember(2), cluster.testMember(3))) {
         OperationResult.of(testMember.read(it -> it));
-        NodeStatus status = testMember.node().status();
+        NodeStatus status = NodeHandle.of(testMember.node()).status();
         assertThat(status.identity().node()).isEqualTo(testMember.id());
         assertThat(status.identity().cluster()).isEqualTo(new ClusterId(cluster.name()));
         assertThat(status.identity().boot()).isEqualTo(1);
         assertThat(status.role()).isEqualTo(testMember.leads() ? Role.LEADER : Role.FOLLOWER);
         assertThat(status.leader()).contains(NodeId.of(Cluster.LEADER));
-        assertThat(status.ballot()).isEqualTo(cluster.testMember(2).node().status().ballot());
+        assertThat(status.ballot()).isEqualTo(cluster.testMember(2).node().details().ballot());
         assertThat(status.chosenSlot()).isEqualTo(slot);
         assertThat(status.appliedSlot()).isEqualTo(slot);
         assertThat(status.pendingOperations()).isZero();
         assertThat(status.pendingBytes()).isZero();
-        assertThat(status.connected()).isEqualTo(connectedToAllBut(testMember));
+        assertThat(Details.of(status).connected()).isEqualTo(connectedToAllBut(testMember));
         assertThat(status.failure()).isEmpty();
       }
     }

@@ -60,7 +60,7 @@ class SteppedOperationsTest {
       cluster.advance(Duration.ofMillis(50));
     }
 
-    assertThat(cluster.node(follower).status().supported()).containsKey(NodeId.of(follower));
+    assertThat(cluster.node(follower).details().supported()).containsKey(NodeId.of(follower));
   }
 
   @Test
@@ -126,7 +126,7 @@ class SteppedOperationsTest {
     try (InputStream in = backup.join()) {
       Backup saved = Backup.save(in, directory.resolve("backup"));
       assertThat(saved.node()).isEqualTo(NodeId.of(follower));
-      assertThat(saved.slot()).isEqualTo(cluster.node(leader).status().appliedSlot());
+      assertThat(saved.slot()).isEqualTo(cluster.node(leader).details().appliedSlot());
       assertThat(saved.taken()).isEqualTo(Instant.ofEpochMilli(Driver.BEGIN_MILLIS + 6_000));
     }
   }

@@ -155,7 +155,7 @@ class StoreOnDiskTest {
     damage(1, "a", false);
     if (hasMarks) { // the store is kept, until the verification finds the damage
       PaxosNode<String, String> first = start(1, store(1, true));
-      await(() -> first.status().failure().isPresent());
+      await(() -> first.details().failure().isPresent());
       first.close();
     }
 
@@ -348,10 +348,10 @@ class StoreOnDiskTest {
     Files.write(file, mark.putInt(42, (int) checksum.getValue()).array());
 
     PaxosNode<String, String> node = start(1, store(1, true));
-    await(() -> node.status().leader().isPresent() && node.status().appliedSlot() > 0);
+    await(() -> node.details().leader().isPresent() && node.details().appliedSlot() > 0);
 
-    assertThat(node.status().knownSlot()).isEqualTo(1000);
-    assertThat(node.status().health().isReady()).isFalse();
+    assertThat(node.details().knownSlot()).isEqualTo(1000);
+    assertThat(node.details().health().isReady()).isFalse();
     assertThat(node.details().health().isReady()).isFalse();
   }
 
@@ -403,8 +403,8 @@ class StoreOnDiskTest {
         };
 
     PaxosNode<String, String> node = start(1, store);
-    await(() -> node.status().leader().isPresent());
-    assertThat(node.status().health().isReady()).isFalse();
+    await(() -> node.details().leader().isPresent());
+    assertThat(node.details().health().isReady()).isFalse();
     isFull.set(false);
 
     assertThat(read(node, store)).containsExactly("a", "b", "c");

@@ -181,11 +181,11 @@ final class TestMember<M extends StateMachine<String, String>> {
   }
 
   boolean isReady() {
-    return node().status().health().isReady();
+    return node().details().health().isReady();
   }
 
   boolean leads() {
-    return isUp() && node().status().role() == Role.LEADER;
+    return isUp() && node().details().role() == Role.LEADER;
   }
 
   /** Waits for the last event there is, and returns why the node stopped. */

@@ -20,7 +20,7 @@ class TransferTest {
 
       assertThat(answer).isEqualTo(new OperationResult.Done(null));
       assertThat(leader.leads()).isFalse();
-      assertThat(leader.node().status().leader()).contains(NodeId.of(3));
+      assertThat(leader.node().details().leader()).contains(NodeId.of(3));
       assertThat(cluster.awaitLeader(3).write()).isIn(Journals.stabilize(cluster));
     }
   }

@@ -70,7 +70,7 @@ class UnfitLeaderTest {
     members.restart(3, 1000);
     members.pass(6);
 
-    assertThat(cluster.node(3).status().leader().orElseThrow().value()).isIn(2, 3);
+    assertThat(cluster.node(3).details().leader().orElseThrow().value()).isIn(2, 3);
     var answer = cluster.node(2).propose(2L);
     members.pass(1);
     assertThat(answer).isCompleted();
@@ -79,7 +79,7 @@ class UnfitLeaderTest {
   @Test
   void aShortPauseOfTheLeadersDiskCausesNoElection() {
     cluster.kill(3);
-    var ballot = cluster.node(2).status().ballot();
+    var ballot = cluster.node(2).details().ballot();
     cluster.disk(1).stallSyncs();
     var answer = cluster.node(2).propose(1L);
     members.pass(2);
@@ -87,7 +87,7 @@ class UnfitLeaderTest {
     members.pass(5);
 
     assertThat(answer).isCompleted();
-    assertThat(cluster.node(2).status().ballot()).isEqualTo(ballot);
+    assertThat(cluster.node(2).details().ballot()).isEqualTo(ballot);
   }
 
   @Test

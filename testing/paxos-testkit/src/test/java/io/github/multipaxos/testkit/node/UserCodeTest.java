@@ -135,7 +135,7 @@ class UserCodeTest implements Form.Repeated {
         assertThat(applied).isEqualTo(new OperationResult.Done("clean x"));
         assertThat(read).isEqualTo(new OperationResult.Done("clean "));
       }
-      assertThat(testMember.node().status().failure()).isEmpty();
+      assertThat(testMember.node().details().failure()).isEmpty();
     }
   }
 

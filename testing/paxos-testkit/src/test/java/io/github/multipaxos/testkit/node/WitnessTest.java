@@ -69,7 +69,7 @@ class WitnessTest {
     cluster.kill(2);
     write(1, 20);
 
-    assertThat(cluster.node(1).status().members().membership().leaders())
+    assertThat(cluster.node(1).details().members().membership().leaders())
         .containsExactly(NodeId.of(1), NodeId.of(2));
   }
 
@@ -80,8 +80,8 @@ class WitnessTest {
     write(1, 10);
     cluster.kill(2);
     for (long kept = 0; kept < 2; kept++) { // the log goes back to the older of two snapshots
-      long newest = cluster.node(3).status().snapshotSlot();
-      while (cluster.node(3).status().snapshotSlot() == newest) {
+      long newest = cluster.node(3).details().snapshotSlot();
+      while (cluster.node(3).details().snapshotSlot() == newest) {
         write(1, 100);
         cluster.driver().advance(CONFIG.heartbeat());
       }
@@ -102,7 +102,7 @@ class WitnessTest {
     cluster.kill(3);
     write(2, 10);
     cluster.startWitness(3);
-    cluster.driver().await(() -> cluster.node(3).status().leader().isPresent());
+    cluster.driver().await(() -> cluster.node(3).details().leader().isPresent());
 
     cluster.kill(1);
 
@@ -116,7 +116,7 @@ class WitnessTest {
     requireRefused(cluster.node(3).propose(1L));
     requireRefused(cluster.node(3).read(Consistency.LOCAL, () -> 1));
     requireRefused(cluster.node(3).snapshot());
-    cluster.driver().await(() -> cluster.node(3).status().members().isVoter(NodeId.of(3)));
+    cluster.driver().await(() -> cluster.node(3).details().members().isVoter(NodeId.of(3)));
     assertThatThrownBy(() -> cluster.node(3).changeMembers(to -> to.upgrade()))
         .hasMessageContaining("request the upgrade on a member with a state machine");
     int leader = cluster.leaderOf(1, 2);
@@ -160,7 +160,7 @@ class WitnessTest {
         cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3)));
     cluster
         .driver()
-        .await(() -> cluster.node(1).status().members().members().get(NodeId.of(3)).isWitness());
+        .await(() -> cluster.node(1).details().members().members().get(NodeId.of(3)).isWitness());
     write(1, 1);
     cluster.kill(3);
     cluster.startWitness(3);
@@ -214,7 +214,7 @@ class WitnessTest {
         .driver()
         .await(
             () ->
-                cluster.node(1).status().supported().values().stream()
+                cluster.node(1).details().supported().values().stream()
                     .anyMatch(it -> it.commands() == Versions.ANY_COMMANDS));
 
     assertThatThrownBy(
@@ -236,7 +236,7 @@ class WitnessTest {
     cluster.startWitness(3);
     cluster.kill(2);
     write(1, 3);
-    assertThat(cluster.node(3).status().failure()).isEmpty();
+    assertThat(cluster.node(3).details().failure()).isEmpty();
   }
 
   /** No other node may lead, so no heartbeat would ever stop this one. */
@@ -251,7 +251,7 @@ class WitnessTest {
 
   /** Restarts the replica 3 without its state machine. */
   private void requireStoppingAsAWitness() throws InterruptedException {
-    cluster.driver().await(() -> cluster.node(3).status().members().isVoter(NodeId.of(3)));
+    cluster.driver().await(() -> cluster.node(3).details().members().isVoter(NodeId.of(3)));
     cluster.node(3).close();
     cluster.kill(3);
     cluster.startWitness(3);

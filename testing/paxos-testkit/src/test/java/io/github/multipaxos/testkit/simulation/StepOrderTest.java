@@ -3,11 +3,11 @@ package io.github.multipaxos.testkit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Envelope;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.simulation.engine.CoreObserver;
 import java.util.ArrayList;

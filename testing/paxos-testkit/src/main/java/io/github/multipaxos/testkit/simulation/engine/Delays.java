@@ -2,7 +2,6 @@ package io.github.multipaxos.testkit.simulation.engine;
 
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.network.Link;
-import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,13 +23,13 @@ public final class Delays {
   private final Map<Link, Long> jitters = new HashMap<>();
   private final Map<Link, Double> losses = new HashMap<>();
   private final Map<Integer, LongSupplier> syncs = new HashMap<>();
-  private RandomSource random = new RandomSource(1);
+  private Dice random = new Dice(1);
 
   Delays() {}
 
   /** Sets the seed of jitter and loss, which is 1 at first. */
   public Delays seed(long seed) {
-    random = new RandomSource(seed);
+    random = new Dice(seed);
     return this;
   }
 

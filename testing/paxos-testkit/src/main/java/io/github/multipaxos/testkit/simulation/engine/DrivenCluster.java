@@ -4,6 +4,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
@@ -193,7 +194,7 @@ public final class DrivenCluster<C, R> {
     List<Integer> leaders =
         started.values().stream()
             .filter(it -> it.process.isRunning())
-            .map(it -> it.node.status().leader().map(NodeId::value).orElse(0))
+            .map(it -> NodeHandle.of(it.node).status().leader().map(NodeId::value).orElse(0))
             .distinct()
             .toList();
     return leaders.size() == 1 ? leaders.get(0) : 0;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.testkit.simulation.identity;
 
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.Report;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

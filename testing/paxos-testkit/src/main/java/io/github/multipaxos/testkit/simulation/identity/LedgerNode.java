@@ -10,6 +10,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.base.Levels;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
@@ -81,7 +82,7 @@ final class LedgerNode {
           machine.onStopped(process.stepped().stop().orElseThrow().kind(), "stops: " + why);
         });
     node = builder.start();
-    machine.directory().onOpened(node().status().identity().incarnation());
+    machine.directory().onOpened(NodeHandle.of(node()).status().identity().incarnation());
   }
 
   private PaxosNode<Long, Ledger.State> node() {
@@ -101,7 +102,7 @@ final class LedgerNode {
 
   /** Returns whether the node still waits for others to confirm its directory. */
   boolean isAwaitingPeers() {
-    return !node().status().awaited().isEmpty();
+    return !NodeHandle.of(node()).status().awaited().isEmpty();
   }
 
   /** Returns the address at which this node calls a member that it knows as a voter. */

@@ -5,7 +5,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.StartRefusedException;
 import io.github.multipaxos.node.base.Stop;
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.simulation.identity;
 
 import io.github.multipaxos.testkit.simulation.RandomSource;
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

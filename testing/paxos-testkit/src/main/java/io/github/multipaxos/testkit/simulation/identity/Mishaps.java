@@ -5,7 +5,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.simulation.minority;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
@@ -103,7 +104,7 @@ final class Cluster {
   Ballot leader() {
     List<Ballot> leaders =
         healthy.stream()
-            .map(it -> it.node().status())
+            .map(it -> NodeHandle.of(it.node()).status())
             .map(it -> it.leader().isPresent() ? it.ballot() : Ballot.NONE)
             .distinct()
             .toList();

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.simulation.minority;
 
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.Report;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
@@ -164,7 +165,7 @@ public final class MinoritySearch {
         faulty,
         Duration.ofNanos(cluster.driver().nanos()),
         cluster.driver().timeline().done(),
-        cluster.healthyReplicas().get(0).node().status().chosenSlot(),
+        NodeHandle.of(cluster.healthyReplicas().get(0).node()).status().chosenSlot(),
         writers.requested(),
         writers.answered(),
         writers.rejected(),

@@ -80,7 +80,7 @@ final class WaitCheck {
     NodeDetails healthy = cluster.healthyReplicas().get(0).node().details();
     isUndecided = false;
     for (Member member : cluster.members()) {
-      ConfiguredMember configured = healthy.status().members().members().get(member.nodeId());
+      ConfiguredMember configured = healthy.members().members().get(member.nodeId());
       if (configured != null && configured.kind() != ConfiguredMember.Kind.LEARNER) {
         Set<NodeId> due = healthy.erasing();
         // A witness cannot begin its part of an erasure before a replica has finished.
@@ -151,8 +151,8 @@ final class WaitCheck {
 
   /** A member without a connection has no warning, but the status shows it, and it has an alert. */
   private boolean names(NodeDetails view, NodeId member) {
-    NodeId viewer = view.status().identity().node();
-    PeerStatus peer = view.status().peers().get(member);
+    NodeId viewer = view.identity().node();
+    PeerStatus peer = view.peers().get(member);
     boolean isHealthy = cluster.healthy().stream().anyMatch(it -> it.nodeId().equals(viewer));
     return (isHealthy && peer != null && !peer.isConnected())
         || view.warnings().stream()

@@ -3,7 +3,7 @@ package io.github.multipaxos.testkit.simulation.wire;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.engine.Dice;
 import io.github.multipaxos.testkit.simulation.engine.Links;
 import io.github.multipaxos.testkit.simulation.engine.SimulatedNetwork;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamNetwork implements SimulatedNetwork {
 
   private final Timeline timeline;
-  private final RandomSource random;
+  private final Dice random;
   private final Links links;
   private final SortedMap<NodeId, StreamTransport> listening = new TreeMap<>();
   private final SortedMap<RefusalReason, Long> refused = new TreeMap<>();
@@ -29,7 +29,7 @@ public final class StreamNetwork implements SimulatedNetwork {
   private record Address(NodeId knownBy, NodeId of) {}
 
   /** Creates a network without nodes. */
-  public StreamNetwork(Timeline timeline, RandomSource random, Links links) {
+  public StreamNetwork(Timeline timeline, Dice random, Links links) {
     this.timeline = timeline;
     this.random = random;
     this.links = links;
@@ -114,7 +114,7 @@ public final class StreamNetwork implements SimulatedNetwork {
     return timeline;
   }
 
-  RandomSource random() {
+  Dice random() {
     return random;
   }
 

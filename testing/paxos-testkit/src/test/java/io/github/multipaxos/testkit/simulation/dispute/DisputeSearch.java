@@ -1,9 +1,10 @@
 package io.github.multipaxos.testkit.simulation.dispute;
 
 import io.github.multipaxos.Consistency;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.state.ClusterNote.Kind;
+import io.github.multipaxos.node.base.NodeStatus;
+import io.github.multipaxos.node.guard.ClusterNote.Kind;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +103,11 @@ public final class DisputeSearch {
   /** Repeats the request, because a crash may lose it. */
   private void removeCanary() {
     if (cluster.running.contains(sound)
-        && cluster.node(sound).status().members().members().containsKey(NodeId.of(canary))) {
+        && NodeHandle.of(cluster.node(sound))
+            .status()
+            .members()
+            .members()
+            .containsKey(NodeId.of(canary))) {
       var unused = cluster.node(sound).changeMembers(to -> to.remove(canary));
     }
     cluster.driver.after(Duration.ofSeconds(3), this::removeCanary);
@@ -137,7 +142,7 @@ public final class DisputeSearch {
   }
 
   private void check(int id) {
-    NodeStatus status = cluster.node(id).status();
+    NodeStatus status = NodeHandle.of(cluster.node(id)).status();
     require(status.failure().isEmpty(), "I18: node " + id + " has stopped: " + status.failure());
     long noteSlot = cluster.chosen.getOrDefault(Kind.DISPUTED, Long.MAX_VALUE);
     if (!isRemedied) {

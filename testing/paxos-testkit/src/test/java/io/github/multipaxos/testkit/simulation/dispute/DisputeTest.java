@@ -10,6 +10,7 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.node.state.hash.AppliedResults;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
@@ -82,7 +83,7 @@ class DisputeTest {
     cluster.node(1).propose(CanaryCluster.FAULTY).join();
     cluster.driver.await(() -> cluster.isDisputed(1));
     FeedReader<Long> events =
-        cluster.feed(1).reader("", cluster.node(1).status().appliedSlot(), () -> {});
+        cluster.feed(1).reader("", NodeHandle.of(cluster.node(1)).status().appliedSlot(), () -> {});
 
     assertFails(
         cluster.node(2).propose("x".repeat(CanaryCluster.SNAPSHOT_BYTES)),
@@ -90,11 +91,12 @@ class DisputeTest {
     cluster.driver.advance(A_WHILE);
 
     assertThat(events.poll(it -> true)).isNull();
-    assertThat(cluster.running).allMatch(id -> cluster.node(id).status().snapshotSlot() == 0);
+    assertThat(cluster.running)
+        .allMatch(id -> NodeHandle.of(cluster.node(id)).status().snapshotSlot() == 0);
     cluster.rollBack();
     assertSettlesAt(cluster, 2, 3);
     assertThat(events.poll(it -> true)).isInstanceOf(Update.Gap.class);
-    cluster.driver.await(() -> cluster.node(1).status().snapshotSlot() > 0);
+    cluster.driver.await(() -> NodeHandle.of(cluster.node(1)).status().snapshotSlot() > 0);
   }
 
   @Test
@@ -106,19 +108,21 @@ class DisputeTest {
     cluster.restart(1);
     cluster.restart(2);
     cluster.driver.advance(A_WHILE);
-    long slot = cluster.node(1).status().chosenSlot();
+    long slot = NodeHandle.of(cluster.node(1)).status().chosenSlot();
 
     assertThatThrownBy(cluster.node(1).changeMembers(MembershipEdit::upgrade)::join)
         .hasMessageContaining("would prevent a rollback");
     cluster.driver.advance(A_WHILE);
 
     assertThat(cluster.count(1)).isEqualTo(2);
-    assertThat(cluster.node(1).status().chosenSlot()).isEqualTo(slot);
-    assertThat(cluster.node(1).status().members().versions().commands()).isEqualTo(1);
+    assertThat(NodeHandle.of(cluster.node(1)).status().chosenSlot()).isEqualTo(slot);
+    assertThat(NodeHandle.of(cluster.node(1)).status().members().versions().commands())
+        .isEqualTo(1);
     cluster.rollBack();
     cluster.driver.await(
         () ->
-            cluster.count(1) > 2 && cluster.node(1).status().members().versions().commands() == 2);
+            cluster.count(1) > 2
+                && NodeHandle.of(cluster.node(1)).status().members().versions().commands() == 2);
   }
 
   @Test
@@ -147,7 +151,7 @@ class DisputeTest {
     cluster.node(1).changeMembers(to -> to.add(4, "memory:4")).join();
 
     assertSettlesAt(cluster, 4, 2);
-    cluster.driver.await(() -> cluster.node(2).status().failure().isPresent());
+    cluster.driver.await(() -> NodeHandle.of(cluster.node(2)).status().failure().isPresent());
   }
 
   @Test
@@ -162,7 +166,7 @@ class DisputeTest {
     disputed(cluster).start(4);
 
     assertSettlesAt(cluster, 1, 2);
-    cluster.driver.await(() -> cluster.node(2).status().failure().isPresent());
+    cluster.driver.await(() -> NodeHandle.of(cluster.node(2)).status().failure().isPresent());
   }
 
   @Test
@@ -194,14 +198,15 @@ class DisputeTest {
     cluster.nodes.network().healAll();
 
     cluster.driver.await(() -> cluster.isReady(CanaryCluster.WITNESS));
-    assertThat(cluster.node(CanaryCluster.WITNESS).status().snapshotSlot()).isPositive();
+    assertThat(NodeHandle.of(cluster.node(CanaryCluster.WITNESS)).status().snapshotSlot())
+        .isPositive();
   }
 
   @Test
   @Tag("full")
   void outlastsTheResetOfTheHashOfResults() {
     CanaryCluster cluster = new CanaryCluster(2, false);
-    while (cluster.node(1).status().chosenSlot() < AppliedResults.SPAN_SLOTS - 1) {
+    while (NodeHandle.of(cluster.node(1)).status().chosenSlot() < AppliedResults.SPAN_SLOTS - 1) {
       cluster.node(1).propose("").join();
     }
 

@@ -12,6 +12,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Stop;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.testkit.Stateless;
@@ -59,7 +60,7 @@ class DriverTest {
 
     assertThat(started(again).driver().nanos()).isEqualTo(driver.nanos());
     assertThat(again).isNotEmpty().isEqualTo(story);
-    assertThat(cluster.node(3).status().members().versions().level())
+    assertThat(NodeHandle.of(cluster.node(3)).status().members().versions().level())
         .isEqualTo(Versions.NEWEST_LEVEL);
   }
 
@@ -72,8 +73,8 @@ class DriverTest {
 
     assertThat(result).isEqualTo(7);
     assertThat(cluster.leader()).isEqualTo(3);
-    assertThat(cluster.node(1).status().appliedSlot())
-        .isEqualTo(cluster.node(3).status().appliedSlot());
+    assertThat(NodeHandle.of(cluster.node(1)).status().appliedSlot())
+        .isEqualTo(NodeHandle.of(cluster.node(3)).status().appliedSlot());
     assertThat(driver.nanos()).isEqualTo(before);
   }
 
@@ -144,7 +145,7 @@ class DriverTest {
   void replacesAPausedLeaderWhichThenFollows() {
     cluster.process(2).pause();
     driver.elect(1);
-    assertThat(cluster.node(2).status().leader()).contains(NodeId.of(2));
+    assertThat(NodeHandle.of(cluster.node(2)).status().leader()).contains(NodeId.of(2));
 
     cluster.process(2).resume();
 

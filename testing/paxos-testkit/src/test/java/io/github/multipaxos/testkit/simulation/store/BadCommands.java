@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.simulation.store;
 
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.wrapper.CommandName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -2,7 +2,7 @@ package io.github.multipaxos.testkit.simulation.store;
 
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,14 +11,15 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.proxy.Decorator;
 import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
-import io.github.multipaxos.testkit.simulation.engine.Site;
 import io.github.multipaxos.testkit.simulation.engine.TimelineThreads;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ final class StoreNode {
   void end() {
     threads.stop();
     if (node != null) {
-      site.badCommands.onEnded(machine, node.status().snapshotSlot());
+      site.badCommands.onEnded(machine, NodeHandle.of(node).status().snapshotSlot());
       process.crash();
     }
   }

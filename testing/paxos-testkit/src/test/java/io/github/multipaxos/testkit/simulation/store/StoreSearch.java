@@ -4,7 +4,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.testkit.simulation.Coverage;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 import java.util.List;
 import java.util.Optional;
 

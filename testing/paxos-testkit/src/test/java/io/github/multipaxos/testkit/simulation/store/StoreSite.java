@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.simulation.store;
 
 import io.github.multipaxos.testkit.simulation.RandomSource;
-import io.github.multipaxos.testkit.simulation.engine.Site;
+import io.github.multipaxos.testkit.simulation.site.Site;
 
 /** A site whose commands may be bad, and whose run ends at the first violation. */
 final class StoreSite extends Site {

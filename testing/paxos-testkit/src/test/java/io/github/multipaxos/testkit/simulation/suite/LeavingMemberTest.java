@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +20,9 @@ class LeavingMemberTest {
     cluster.startAll().node(1).whenReady().join();
 
     var unused = cluster.node(1).changeMembers(to -> to.replace(3, 4, "memory:4"));
-    cluster.driver().await(() -> cluster.node(2).status().members().isChanging());
+    cluster.driver().await(() -> NodeHandle.of(cluster.node(2)).status().members().isChanging());
 
-    ClusterConfiguration changing = cluster.node(2).status().members();
+    ClusterConfiguration changing = NodeHandle.of(cluster.node(2)).status().members();
     assertThat(changing.members().get(NodeId.of(3)).address()).isEqualTo("memory:3");
   }
 }
