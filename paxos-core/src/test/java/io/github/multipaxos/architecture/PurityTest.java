@@ -83,9 +83,7 @@ class PurityTest {
   /** A state machine may read and write only the streams that are passed to it. */
   @Test
   void holdsForSessionsExceptForSnapshotStreams() {
-    JavaClasses sessions =
-        in(List.of("session"))
-            .that(JavaClass.Predicates.resideOutsideOfPackage("..session.client"));
+    JavaClasses sessions = in(List.of("session"));
 
     assertThat(sessions).isNotEmpty();
     for (PurityRule rule : PurityRule.values()) {
@@ -141,8 +139,8 @@ class PurityTest {
 
   @Test
   void checksSubpackages() {
-    assertThat(in(List.of("session")).stream().map(JavaClass::getPackageName))
-        .contains(MainClasses.ROOT + ".session.client");
+    assertThat(in(List.of("protocol")).stream().map(JavaClass::getPackageName))
+        .contains(MainClasses.ROOT + ".protocol.step");
   }
 
   @Test

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The metrics of a node, in a Micrometer registry. All have the tags {@code cluster} and {@code
  * node}; docs/reference/metrics.md lists them. On a host, {@code node} is the id of the host.
  *
- * <p>Counts and gauges are read from {@link PaxosNode#status()} when the registry is read.
+ * <p>Counts and gauges are read from {@link PaxosNode#details()} when the registry is read.
  * Durations go to the registry as they are measured. Thread-safe.
  *
  * <p>{@code /metrics} of the status port also has the free space of the disk. For your own

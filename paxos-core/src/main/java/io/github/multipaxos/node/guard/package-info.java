@@ -1,6 +1,11 @@
 /**
  * The replicated state of the guards, which protect a state from faults that Paxos does not cover.
  * Read {@code Guards} first.
+ *
+ * <p>The rules that this package cites are in {@code docs/internals/bounds.md}, {@code
+ * docs/internals/comparing-states.md}, {@code docs/internals/identity.md}, {@code
+ * docs/internals/names.md}, {@code docs/internals/protocol.md} and {@code
+ * docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.node.guard;

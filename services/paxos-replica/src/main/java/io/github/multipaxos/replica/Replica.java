@@ -83,7 +83,7 @@ import java.util.function.LongFunction;
  *   <li>Close it in a {@code Disposes} method.
  *   <li>Add a {@code NodeListener} to its {@link #node} that calls {@code Quarkus.asyncExit(3)}
  *       when it gets a {@code NodeEvent.Stopped} with a failure. A listener gets no earlier events,
- *       so also check {@code status().failure()} once after you add it.
+ *       so also check {@code details().failure()} once after you add it.
  * </ol>
  *
  * @param <S> the type of the state
@@ -138,7 +138,7 @@ public interface Replica<S, C, R> extends AutoCloseable {
    * Runs a {@linkplain PaxosNode#witness witness} until it fails or this thread is interrupted. A
    * witness votes, but needs none of the application's classes. It joins a cluster that exists.
    *
-   * @param name the {@linkplain RecordMachine#name name} of the replicas' state machine
+   * @param name the {@linkplain ReplicaMachine#name name} of the replicas' state machine
    * @param settings like those of a replica. The witness opens {@code status.listen}, and ignores
    *     the keys under {@code serve}
    * @param groups the further groups that the replicas run, such as {@code coordination}

@@ -42,6 +42,10 @@ class LayoutTest {
   private static final Pattern CLASS_NAME =
       Pattern.compile("io\\.github\\.multipaxos(\\.[a-z]+)*\\.[A-Z]\\w+");
 
+  /** The operating system gives file locks and signals to the process, so their state is static. */
+  private static final Set<String> OF_THE_PROCESS =
+      Set.of("DirectoryLock.KEPT_OPEN", "Termination.diversion");
+
   private static List<ModuleDescriptor> modules;
   private static JavaClasses classes;
   private static List<String> order;
@@ -127,7 +131,8 @@ class LayoutTest {
   }
 
   private static boolean isFactory(JavaClass returned, JavaClass owner) {
-    return outermost(returned).equals(owner);
+    return outermost(returned).equals(owner)
+        || owner.getMethods().stream().allMatch(it -> has(it, JavaModifier.STATIC));
   }
 
   private static int rankOf(JavaClass type) {
@@ -141,6 +146,7 @@ class LayoutTest {
   private static Stream<String> registrations(JavaClass type) {
     return type.getFields().stream()
         .filter(it -> has(it, JavaModifier.STATIC) && canRegister(it))
+        .filter(it -> !OF_THE_PROCESS.contains(type.getSimpleName() + "." + it.getName()))
         .map(it -> "has the static registration " + it.getName());
   }
 
@@ -148,10 +154,9 @@ class LayoutTest {
     JavaClass type = field.getRawType();
     return has(field, JavaModifier.FINAL)
         ? field
-                .getType()
-                .getName()
-                .matches("java.util.Map<java.lang.(Object,.*|Class<\\?>, java.util.function.*)")
-            && !field.getName().equals("KEPT_OPEN") // Closing a lock file would release the lock.
+            .getType()
+            .getName()
+            .matches("java.util.Map<java.lang.(Object,.*|Class<\\?>, java.util.function.*)")
         : type.isInterface()
             || type.getModifiers().contains(JavaModifier.ABSTRACT) && !type.isPrimitive()
             || type.isRecord();
@@ -159,6 +164,9 @@ class LayoutTest {
 
   /** A class file writes the classes that it uses with slashes, so a name with dots is a string. */
   private static Stream<String> namedClasses(JavaClass type) {
+    if (type.isAnnotatedWith("jdk.jfr.Name")) {
+      return Stream.of(); // The name of an event only looks like that of a class.
+    }
     try (InputStream in = type.getSource().orElseThrow().getUri().toURL().openStream()) {
       return CLASS_NAME
           .matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1))

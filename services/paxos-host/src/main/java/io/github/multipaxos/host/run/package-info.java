@@ -1,4 +1,8 @@
-/** The implementation of {@code PaxosHost}, with its start and its end. */
+/**
+ * The implementation of {@code PaxosHost}, with its start and its end.
+ *
+ * <p>The rules that this package cites are in {@code docs/internals/hosts.md}.
+ */
 @NullMarked
 package io.github.multipaxos.host.run;
 

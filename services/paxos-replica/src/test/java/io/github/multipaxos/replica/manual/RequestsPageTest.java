@@ -90,12 +90,9 @@ class RequestsPageTest {
       Optional<Shop.Order> found = client.call(new Shop.Find(order.id())).join();
       String key = "ann:" + UUID.randomUUID();
       var place = new Shop.Place("ann", "milk");
-      Shop.Order first =
-          client.call(place, CallOptions.defaults().withKey(key, Duration.ofDays(1))).join();
-      Shop.Order again =
-          client
-              .call(place, CallOptions.defaults().withKey(key, Duration.ofDays(1)))
-              .join(); // the same order
+      CallOptions once = CallOptions.defaults().withKey(key, Duration.ofDays(1));
+      Shop.Order first = client.call(place, once).join();
+      Shop.Order again = client.call(place, once).join(); // the same order
       var blank = new Shop.Place("ann", "");
 
       assertThat(found).contains(order);
