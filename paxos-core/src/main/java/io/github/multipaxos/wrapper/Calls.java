@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Calls {
 
-  /** The {@linkplain Parts part} of such a state machine that makes its calls. */
+  /** The {@linkplain MachineParts part} of such a state machine that makes its calls. */
   interface Maker {
     /** Called before the first request. */
     void attach(Calls calls, Capacity capacity);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** What a node tells those who try commands before they propose them (rule BD5). Thread-safe. */
 public interface Capacity {
 
-  /** The {@linkplain Parts part} of a state machine that measures its tables. */
+  /** The {@linkplain MachineParts part} of a state machine that measures its tables. */
   interface Gauge {
     /** Returns the estimated size of the tables. Called between two requests. */
     long bytes();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface DiskTables extends AutoCloseable {
 
-  /** The {@linkplain Parts part} of a state machine that decides where its rows are. */
+  /** The {@linkplain MachineParts part} of a state machine that decides where its rows are. */
   interface Place {
     /** Has the tables, which are still empty, keep their rows below a directory (rule ST1). */
     void moveToDisk(Path home, long memoryBytes) throws IOException;

@@ -3,7 +3,9 @@ package io.github.multipaxos.wrapper;
 import java.util.List;
 import java.util.SortedMap;
 
-/** The {@linkplain Parts part} of a state machine that knows the migrations of its tables. */
+/**
+ * The {@linkplain MachineParts part} of a state machine that knows the migrations of its tables.
+ */
 public interface MigrationState {
 
   /**

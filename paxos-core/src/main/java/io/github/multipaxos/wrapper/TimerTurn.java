@@ -17,7 +17,10 @@ public record TimerTurn(int timers, int repeats, boolean holdsBack) {
   /** Stands for a tick that says nothing. */
   public static final TimerTurn PLAIN = new TimerTurn(-1, 0, false);
 
-  /** The {@linkplain Parts part} of a state machine whose timers take turns with its commands. */
+  /**
+   * The {@linkplain MachineParts part} of a state machine whose timers take turns with its
+   * commands.
+   */
   public interface Taker {
 
     /**

@@ -188,7 +188,7 @@ final class SlowLeaderRule {
         own.votes().orElseThrow() / 1e6);
   }
 
-  /** Returns {@link io.github.multipaxos.Details#slowMembers}. Called by any thread. */
+  /** Returns {@link io.github.multipaxos.NodeDetails#slowMembers}. Called by any thread. */
   Set<NodeId> shown() {
     return shown;
   }

@@ -48,7 +48,7 @@ public final class Trials<C, T> {
     REPETITION
   }
 
-  /** The {@linkplain Parts part} of a state machine that can try a command. */
+  /** The part of a state machine that can try a command. */
   public interface Subject<C> {
     /** Returns null until a node has started the state machine. */
     @Nullable Capacity capacity();

@@ -1,6 +1,7 @@
 package io.github.multipaxos.client.member;
 
 import com.google.protobuf.ByteString;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Protocol;
