@@ -219,14 +219,18 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
   @Override
   public Optional<String> awaitStop() throws InterruptedException {
     Optional<String> failure = node.awaitStop();
-    closeStatus.get().run(); // That port would keep the process alive.
+    closeStatusPort(); // That port would keep the process alive.
     return failure;
   }
 
   @Override
   public void close() {
     node.close();
-    closeStatus.get().run();
+    closeStatusPort();
+  }
+
+  private void closeStatusPort() {
+    Objects.requireNonNull(closeStatus.get()).run();
   }
 
   /** Returns the implementation behind a node. */

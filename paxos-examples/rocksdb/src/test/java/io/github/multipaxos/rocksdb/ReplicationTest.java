@@ -206,16 +206,16 @@ class ReplicationTest {
     var before = startWithSessions();
     var opened = before.node().propose(new SessionCommand.Open<>(600_000), PATIENCE).join();
     SessionId session = ((SessionReply.Opened<Long>) opened).session();
-    AtomicLong sequence = new AtomicLong();
+    long sequence = 0;
     for (int round = 1; round <= 27; round++) {
       for (int i = 0; i < 37; i++) {
-        increment(before, session, sequence.incrementAndGet());
+        increment(before, session, ++sequence);
       }
       if (round == 15) {
         before.node().snapshot().join();
       }
     }
-    assertThat(increment(before, session, sequence.incrementAndGet())).isEqualTo(1000);
+    assertThat(increment(before, session, ++sequence)).isEqualTo(1000);
     before.close();
 
     var after = startWithSessions();

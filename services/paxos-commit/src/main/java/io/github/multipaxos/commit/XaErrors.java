@@ -41,7 +41,7 @@ final class XaErrors {
   static boolean isVoteAgainst(Exception failure) {
     return VOTES.contains(codeOf(failure))
         || failure.getCause() instanceof RefusedException
-        || (Failures.isRejected(failure.getCause(), ErrorCodes.TOO_LARGE))
+        || Failures.isRejected(failure.getCause(), ErrorCodes.TOO_LARGE)
         // Not: read-only after a failover, the timeouts of a transaction, an unknown completion.
         || sqlStateOf(failure).matches("(?!25006|25P0[34]|40003)(0A|2[2357D]|4[0245]|P0)...");
   }

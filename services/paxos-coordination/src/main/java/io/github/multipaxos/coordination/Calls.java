@@ -143,15 +143,13 @@ final class Calls {
 
   /** What the status {@code FULL} means, which depends on the request. */
   enum Full {
-    IDS(ErrorCodes.OVERLOADED, ErrorCodes.OVERLOADED),
-    PERMITS(ErrorCodes.OVERLOADED, ErrorCodes.TOO_MANY_PERMITS),
-    ENTRIES(ErrorCodes.MEMBERS_UNCHANGED, ErrorCodes.STORE_FULL);
+    IDS(ErrorCodes.OVERLOADED),
+    PERMITS(ErrorCodes.TOO_MANY_PERMITS),
+    ENTRIES(ErrorCodes.STORE_FULL);
 
-    private final String reason;
     private final String code;
 
-    Full(String reason, String code) {
-      this.reason = reason;
+    Full(String code) {
       this.code = code;
     }
   }

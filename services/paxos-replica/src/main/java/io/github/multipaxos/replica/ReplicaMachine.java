@@ -150,6 +150,7 @@ public abstract sealed class ReplicaMachine<S, C, R> extends MachineBase<S, C, R
    * @hidden
    */
   @Override
+  @SuppressWarnings("InvalidBlockTag") // Javadoc allows @hidden on a method.
   protected MachineAccess<S, C, R> libraryAccess() {
     return access;
   }

@@ -64,6 +64,9 @@ class TypedRequestsTest {
         .isEqualTo(client.call(new Add("b"), CallOptions.defaults().withKey("k", DAY)).join());
     assertThat(codeOf(client.call(new Clear(), CallOptions.defaults().withKey("", DAY))))
         .isEqualTo("INVALID");
+    assertThat(codeOf(client.call(All.NOTES, CallOptions.defaults().withKey("k", DAY))))
+        .isEqualTo("INVALID");
+    assertThat(client.call(new Clear(), CallOptions.defaults().withTimeout(DAY)).join()).isNull();
     assertThat(client.call(new Clear()).join()).isNull();
   }
 

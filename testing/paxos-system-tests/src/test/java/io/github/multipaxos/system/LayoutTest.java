@@ -158,7 +158,7 @@ class LayoutTest {
             .getName()
             .matches("java.util.Map<java.lang.(Object,.*|Class<\\?>, java.util.function.*)")
         : type.isInterface()
-            || type.getModifiers().contains(JavaModifier.ABSTRACT) && !type.isPrimitive()
+            || (type.getModifiers().contains(JavaModifier.ABSTRACT) && !type.isPrimitive())
             || type.isRecord();
   }
 

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the ports that a replica or a witness opens for its settings. */
 @Tag("full")
+@SuppressWarnings("try") // A replica or socket only has to be open.
 class ReplicaPortsTest {
 
   private final int clients = Loopback.freePort();

@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 final class ResultShape {
 
   private static final Predicate<Class<?>> MACHINE = StateMachine.class::equals;
-  private static final Predicate<Class<?>> COMMAND =
-      it -> it.isAnnotationPresent(DeclaresResult.class);
 
   private static final Map<Class<?>, Class<?>> OPTIONAL_NUMBERS =
       Map.of(
@@ -140,7 +138,7 @@ final class ResultShape {
     if (commands.isSealed()) {
       Arrays.stream(commands.getPermittedSubclasses()).forEach(this::addResultsOf);
     }
-    Type result = argumentOf(commands, COMMAND, 1);
+    Type result = argumentOf(commands, it -> it.isAnnotationPresent(DeclaresResult.class), 1);
     add(result);
     if (result != null) {
       details.add(commands.getSimpleName() + " returns " + nameOf(result));

@@ -8,6 +8,7 @@ public final class InvalidCredentialsException extends IOException {
 
   private static final long serialVersionUID = 1;
 
+  /** Creates an exception whose message names the file and the next step. */
   public InvalidCredentialsException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

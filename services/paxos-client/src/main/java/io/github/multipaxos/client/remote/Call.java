@@ -204,7 +204,6 @@ final class Call<T> {
     } catch (Throwable e) {
       String message =
           "the client cannot decode the result; give it the codec of the members (" + e + ")";
-      String reason = reply.hasResult() ? ErrorCodes.RESULT_LOST : ErrorCodes.DEADLINE;
       fail(
           isQuery
               ? RefusedException.invalid(message).withCode(ErrorCodes.UNREADABLE_REPLY)

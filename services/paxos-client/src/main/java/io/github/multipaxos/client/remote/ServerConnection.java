@@ -419,7 +419,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   /** A member with a full disk may go on pinging, although it takes no keep-alive. */
   private void leaveIfGone(RuntimeException failure) {
-    if (Messages.meansGone(failure) || (Failures.isRejected(failure, ErrorCodes.STORAGE))) {
+    if (Messages.meansGone(failure) || Failures.isRejected(failure, ErrorCodes.STORAGE)) {
       leave(new IOException(failure.getMessage(), failure));
     }
   }

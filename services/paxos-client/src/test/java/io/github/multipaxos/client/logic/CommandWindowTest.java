@@ -149,7 +149,7 @@ class CommandWindowTest extends WithFakeLink {
       clock.advance(due.equals(later) ? 99 : 49);
       assertThat(due).noneMatch(CompletableFuture::isDone);
       clock.advance(1);
-      assertThat(due).allMatch(it -> rejectionOf(it) == ErrorCodes.DEADLINE);
+      assertThat(due).allMatch(it -> rejectionOf(it).equals(ErrorCodes.DEADLINE));
     }
     assertThat(clock.timers()).isEqualTo(timers);
   }

@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Callers, codecs and state machines that change an array after the library has seen it. */
 class RefilledArraysTest {
 
-  private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final List<Integer> NUMBERS = IntStream.range(0, 100).boxed().toList();
 
   /** Notes the number in each command, answers with it, and overwrites the command. */

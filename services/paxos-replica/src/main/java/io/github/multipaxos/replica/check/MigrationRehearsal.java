@@ -86,7 +86,7 @@ public final class MigrationRehearsal {
     try {
       var unused = ((Replica<?, Object, ?>) replica).propose(step).join();
     } catch (CompletionException e) {
-      if (!(Failures.codeOf(e.getCause()).equals(ErrorCodes.APPLY_FAILED))) {
+      if (!Failures.codeOf(e.getCause()).equals(ErrorCodes.APPLY_FAILED)) {
         throw e;
       }
     }
