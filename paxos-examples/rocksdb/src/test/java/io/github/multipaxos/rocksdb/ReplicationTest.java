@@ -220,7 +220,7 @@ class ReplicationTest {
 
     var after = startWithSessions();
 
-    assertThat(increment(after, session, sequence.get())).isEqualTo(1000);
+    assertThat(increment(after, session, sequence)).isEqualTo(1000);
     assertThat(after.count()).isEqualTo(1000);
   }
 

@@ -5,7 +5,7 @@ import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.engine.OpenLog;
 import io.github.multipaxos.log.file.LogScheduler;
 import io.github.multipaxos.log.file.StorageDirectory;
-import java.lang.reflect.Constructor;
+import io.github.multipaxos.log.open.DirectoryLog;
 import java.util.function.LongSupplier;
 
 /**
@@ -34,12 +34,6 @@ public final class SimulatedLog {
 
   /** Returns a log with the given setup. */
   public static FileLog of(OpenLog.Setup setup) {
-    try {
-      Constructor<FileLog> constructor = FileLog.class.getDeclaredConstructor(OpenLog.Setup.class);
-      constructor.setAccessible(true); // allowed within the module
-      return constructor.newInstance(setup);
-    } catch (ReflectiveOperationException e) {
-      throw new AssertionError(e);
-    }
+    return new DirectoryLog(setup);
   }
 }

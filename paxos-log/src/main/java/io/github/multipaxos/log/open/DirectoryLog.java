@@ -34,8 +34,8 @@ public final class DirectoryLog implements FileLog {
   private volatile @Nullable OpenLog open;
   private volatile boolean closed;
 
-  /** Also called by {@code SimulatedLog}, through reflection. */
-  private DirectoryLog(OpenLog.Setup setup) {
+  /** Creates a log on a disk, or on a simulated one. */
+  public DirectoryLog(OpenLog.Setup setup) {
     this.setup = setup;
   }
 

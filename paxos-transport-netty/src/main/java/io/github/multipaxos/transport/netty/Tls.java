@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.credentials.CertificateNames;
+import io.github.multipaxos.transport.netty.credentials.PemFiles;
 import io.github.multipaxos.transport.netty.tls.ClaimedNode;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ public final class Tls {
    * @param authorities the certificates of the CAs that issue member certificates
    */
   public static Tls fromPem(Path certificateChain, Path privateKey, Path authorities) {
-    return fromFiles(KeyFiles.of(certificateChain, privateKey, authorities, Secret.EMPTY));
+    return fromFiles(new PemFiles(certificateChain, privateKey, authorities));
   }
 
   /**

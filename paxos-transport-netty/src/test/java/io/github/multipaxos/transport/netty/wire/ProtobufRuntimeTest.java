@@ -22,6 +22,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.transport.netty.NettyTransport;
+import io.github.multipaxos.transport.netty.mesh.MeshTransport;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -179,7 +180,7 @@ class ProtobufRuntimeTest {
     URL[] path = {placeOf(NettyTransport.class), placeOf(Message.class), placeOf(Logger.class)};
     try (URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
       Method load =
-          loader.loadClass(NettyTransport.class.getName()).getDeclaredMethod("loadProtobuf");
+          loader.loadClass(MeshTransport.class.getName()).getDeclaredMethod("loadProtobuf");
       load.setAccessible(true);
 
       assertThatThrownBy(() -> load.invoke(null))

@@ -2,13 +2,12 @@ package io.github.multipaxos.system.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.commons.support.ReflectionSupport.invokeMethod;
 
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.client.member.ServiceMachine;
-import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.run.SimulatedTables;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.system.compatibility.FrozenPrograms;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.table.store.Store;
@@ -113,11 +112,8 @@ class TableHistoryTest {
     }
   }
 
-  private Backing moveToDisk(long batchBytes) throws NoSuchMethodException {
-    Object transactions =
-        invokeMethod(TableMachine.class.getDeclaredMethod("transactions"), history);
-    Store<?> store =
-        (Store<?>) invokeMethod(transactions.getClass().getDeclaredMethod("store"), transactions);
+  private Backing moveToDisk(long batchBytes) {
+    Store<?> store = Transactions.of((TableMachine<?, ?, ?>) history).store();
     store.backing().moveToTemporaryFiles(batchBytes);
     assertThat(store.backing().isOnDisk()).isTrue();
     return store.backing();

@@ -276,7 +276,7 @@ class FoundingPermitTest {
   @ParameterizedTest
   @CsvSource({
     "localhost, true",
-    "HostHandle, true",
+    "LocalHost, true",
     "127.0.0.1, true",
     "127.8.9.10, true",
     "[::1], true",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -206,8 +207,8 @@ class OverloadTest implements Form.Repeated {
           OperationResult.of(testMember.propose("patient", ChronoUnit.FOREVER.getDuration()));
 
       assertThat(answer.isDone()).isTrue();
-      assertThatThrownBy(() -> testMember.propose(nullOf(String.class)))
-          .isInstanceOf(NullPointerException.class);
+      assertThat(OperationResult.of(testMember.propose(nullOf(String.class))))
+          .isEqualTo(new OperationResult.Rejected(ErrorCodes.INVALID));
       assertThatThrownBy(() -> testMember.propose("when?", nullOf(Duration.class)))
           .isInstanceOf(NullPointerException.class);
       assertThat(testMember.node().details().pendingOperations()).isZero();

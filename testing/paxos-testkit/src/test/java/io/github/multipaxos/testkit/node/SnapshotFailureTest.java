@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A node continues without a snapshot, but stops if one was only partly restored. */
 class SnapshotFailureTest {
 
-  private static final OperationResult STORAGE = new OperationResult.Rejected(ErrorCodes.STORAGE);
+  private static final OperationResult SNAPSHOT_FAILED =
+      new OperationResult.Rejected(ErrorCodes.SNAPSHOT_FAILED);
 
   static Stream<Named<Runnable>> failures() {
     return Stream.of(
@@ -48,7 +49,7 @@ class SnapshotFailureTest {
       testMember.write();
       testMember.machine().beforeCapture(() -> {});
 
-      assertThat(answer).isEqualTo(STORAGE);
+      assertThat(answer).isEqualTo(SNAPSHOT_FAILED);
       assertThat(Logs.snapshots(testMember)).isEmpty();
       assertThat(Logs.snapshot(testMember))
           .isGreaterThanOrEqualTo(testMember.node().details().appliedSlot());
@@ -67,7 +68,7 @@ class SnapshotFailureTest {
       testMember.write();
       testMember.machine().beforeWriting(() -> {});
 
-      assertThat(answer).isEqualTo(STORAGE);
+      assertThat(answer).isEqualTo(SNAPSHOT_FAILED);
       assertThat(Logs.snapshots(testMember)).isEmpty();
       assertThat(Logs.snapshot(testMember))
           .isGreaterThanOrEqualTo(testMember.node().details().appliedSlot());
@@ -87,7 +88,7 @@ class SnapshotFailureTest {
         testMember.write();
       }
       OperationResult answer = OperationResult.of(testMember.node().snapshot());
-      assertThat(answer).isEqualTo(STORAGE);
+      assertThat(answer).isEqualTo(SNAPSHOT_FAILED);
       assertThat(testMember.node().details().snapshotSlot()).isEqualTo(ofFounding);
       assertThat(logs.of(testMember).compactions().all()).isEmpty();
       logs.of(testMember).failingSnapshots().fill(false);

@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.node;
 import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.model.NodeId;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -95,7 +96,8 @@ class TransferTest {
       CompletableFuture<Void> first = leader.node().transferLeadership(NodeId.of(3));
       CompletableFuture<Void> second = leader.node().transferLeadership(NodeId.of(1));
 
-      assertThat(OperationResult.of(first)).isEqualTo(OperationResult.OVERLOADED);
+      assertThat(OperationResult.of(first))
+          .isEqualTo(new OperationResult.Rejected(ErrorCodes.SUPERSEDED));
       assertThat(second).isNotDone();
     }
   }
