@@ -15,6 +15,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.replica.capacity.PagedHeap;
 import io.github.multipaxos.replica.capacity.ProcessHeap;
 import io.github.multipaxos.replica.transaction.Transactions;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
@@ -89,7 +90,7 @@ class FullStateTest {
             RejectedException.class,
             it -> {
               assertThat(it.code()).isEqualTo(ErrorCodes.STATE_FULL);
-              assertThat(it.code()).isEqualTo(ErrorCodes.TOO_LARGE);
+              assertThat(Failures.isRejected(it, ErrorCodes.TOO_LARGE)).isTrue();
             });
   }
 

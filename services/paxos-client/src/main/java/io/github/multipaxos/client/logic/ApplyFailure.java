@@ -98,7 +98,7 @@ public final class ApplyFailure implements Undone {
       return switch (text.startsWith(USED_TEXT) ? USED : refusal.code()) {
         case USED, REUSED -> new OutcomeUnknownException(ErrorCodes.KEY_USED, text);
         case LOST -> new OutcomeUnknownException(ErrorCodes.RESULT_LOST, text);
-        case ErrorCodes.APPLY_FAILED -> unknown(text);
+        case ErrorCodes.APPLY_FAILED -> text.equals(TEXT) ? unknown(text) : refusal;
         default -> refusal;
       };
     }
