@@ -4,9 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.google.protobuf.ByteString;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.transport.netty.NettyTransport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.compression.ZlibWrapper;
@@ -41,6 +45,10 @@ class ModulePathTest {
       List.of(
           OperationsServer.class,
           PaxosNode.class,
+          PaxosClient.class,
+          NettyTransport.class,
+          ByteString.class,
+          Epoll.class,
           Logger.class,
           JsonFactory.class,
           ByteBuf.class,

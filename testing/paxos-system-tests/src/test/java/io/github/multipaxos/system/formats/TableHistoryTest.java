@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.client.member.ServiceMachine;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.run.SimulatedTables;
 import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.system.compatibility.FrozenPrograms;
