@@ -89,6 +89,7 @@ record Member(PaxosHost host, Replica<Shop.State, Shop.Request, Object> shop) {
         return "returned " + shop.client().call(command, CallOptions.defaults().withKey(key, Duration.ofDays(30))).get();
       } catch (ExecutionException e) {
         if (e.getCause() instanceof RefusedException it) return "refused " + it.code();
+        if (e.getCause() instanceof io.github.multipaxos.PaxosException it && it.code().equals("KEY_USED")) return it.code();
         if (left == 0) throw e;
       }
     }

@@ -50,7 +50,7 @@ class FailingCommandsTest {
             }
           }
         };
-    Logger log = (Logger) LoggerFactory.getLogger(Replica.class);
+    Logger log = (Logger) LoggerFactory.getLogger(Replica.class.getPackageName());
     Level level = log.getLevel();
     log.setLevel(Level.WARN);
     appender.start();

@@ -131,8 +131,7 @@ class LayoutTest {
   }
 
   private static boolean isFactory(JavaClass returned, JavaClass owner) {
-    return outermost(returned).equals(owner)
-        || owner.getMethods().stream().allMatch(it -> has(it, JavaModifier.STATIC));
+    return outermost(returned).equals(owner) || owner.getRawInterfaces().contains(returned);
   }
 
   private static int rankOf(JavaClass type) {

@@ -50,7 +50,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.node.identity.VoterDirectories;
 import io.github.multipaxos.node.peers.Extension;
-import io.github.multipaxos.transport.netty.NettyTransport;
+import io.github.multipaxos.transport.netty.mesh.MeshTransport;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.FrameDecoder;
@@ -102,7 +102,7 @@ final class WireFormats {
   }
 
   private static Format prefaces() {
-    Class<?> type = Format.beside(NettyTransport.class, "Preface");
+    Class<?> type = Format.beside(MeshTransport.class, "Preface");
     int version = Format.number(type, "VERSION");
     Format format = new Format("preface", version);
     for (String kind :
@@ -125,8 +125,8 @@ final class WireFormats {
   }
 
   private static Format inquiries() {
-    Class<?> preface = Format.beside(NettyTransport.class, "Preface");
-    Class<?> inquiry = Format.beside(NettyTransport.class, "Inquiry");
+    Class<?> preface = Format.beside(MeshTransport.class, "Preface");
+    Class<?> inquiry = Format.beside(MeshTransport.class, "Inquiry");
     Format format = new Format("inquiry", Format.number(preface, "INQUIRY_VERSION"));
     for (String kind : List.of("INQUIRY", "ACCEPTED", "UNKNOWN_GROUP")) {
       for (boolean isEncrypted : List.of(true, false)) {
@@ -143,7 +143,7 @@ final class WireFormats {
         () ->
             accessible(inquiry.getDeclaredConstructors()[0]).newInstance(CLUSTER, 3, to, true, 300);
     addFrame(format, "Inquiry", inquiry, first);
-    Class<?> verdict = Format.beside(NettyTransport.class, "Inquiry$Verdict");
+    Class<?> verdict = Format.beside(MeshTransport.class, "Inquiry$Verdict");
     for (Object each : verdict.getEnumConstants()) {
       addFrame(format, "Verdict-" + each, verdict, () -> each);
     }
@@ -151,7 +151,7 @@ final class WireFormats {
   }
 
   private static void addFrame(Format format, String name, Class<?> type, Callable<Object> value) {
-    Class<?> inquiry = Format.beside(NettyTransport.class, "Inquiry");
+    Class<?> inquiry = Format.beside(MeshTransport.class, "Inquiry");
     format.example(
         name,
         () ->

@@ -55,13 +55,13 @@ class DeployingPageTest {
         DEPLOYING,
         "operate/recover.md",
         "operate/backup.md",
-        "../../paxos-examples/README.md",
+        "../paxos-examples/README.md",
         "reference/chart.md"
       })
   void givesHelmFilesAndValuesThatExist(String page) throws IOException {
     String commands = String.join("\n", find("(?m)^ *(helm .*)", read(page)));
 
-    assertThat(find(" (docs/\\S+)", commands))
+    assertThat(find(" (deploy/\\S+)", commands))
         .isNotEmpty()
         .allSatisfy(file -> assertThat(Path.of("../..", file)).exists());
     for (String assignment : find("--set (\\S+)", commands)) {

@@ -59,8 +59,13 @@ class ReadmeTest {
 
   @Test
   void listsEveryModuleOnce() throws IOException {
+    String poms =
+        read("pom.xml")
+            + read("services/pom.xml")
+            + read("integration/pom.xml")
+            + read("testing/pom.xml");
     List<String> modules =
-        find("<module>paxos-([\\w-]+)</module>", read("pom.xml")).stream().distinct().toList();
+        find("<module>paxos-([\\w-]+)</module>", poms).stream().distinct().toList();
 
     assertThat(modules).contains("core");
     assertThat(find("(?:\\| |<br>)`([\\w-]+)`: ", read("README.md")))
