@@ -5,6 +5,6 @@
 #
 # JitPack's default JDK and its Maven are too old.
 jdk:
-  - openjdk17
+  - openjdk25
 install:
   - ./mvnw --batch-mode --no-transfer-progress -Pquick install --projects '!:paxos-benchmarks,!:paxos-examples,!:paxos-system-tests'

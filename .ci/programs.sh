@@ -82,11 +82,11 @@ install_chromium() {
 }
 
 has_node() {
-  command -v npm && node --version | grep -E '^v[2-9][0-9]\.'
+  command -v npm && node --version | grep -E '^v(2[6-9]|[3-9][0-9])\.'
 }
 
 install_node() {
-  from_conda_forge node 'nodejs>=20' && PATH=$scratch/node/bin:$PATH
+  from_conda_forge node 'nodejs>=26' && PATH=$scratch/node/bin:$PATH
 }
 
 has_promtool() {
@@ -135,13 +135,13 @@ install_etcd() {
 # The Gradle of Debian is too old for the tutorial. Even --version writes into Gradle's home.
 has_gradle() {
   command -v gradle &&
-    GRADLE_USER_HOME=$scratch/gradle-home gradle --version | grep -E '^Gradle ([89]|[1-9][0-9])\.'
+    GRADLE_USER_HOME=$scratch/gradle-home gradle --version | grep -E '^Gradle (9\.[1-9]|[1-9][0-9]\.)'
 }
 
 # The package would bring a JDK, which the tests do not use. Without it, the directory has no other
 # program, so it can come first in the PATH.
 install_gradle() {
-  from_conda_forge gradle --no-deps 'gradle>=9' && PATH=$scratch/gradle/bin:$PATH
+  from_conda_forge gradle --no-deps 'gradle>=9.1' && PATH=$scratch/gradle/bin:$PATH
 }
 
 # These programs stay out of the PATH, so that the tests cannot take those of a real cluster.
@@ -153,27 +153,4 @@ has_kubernetes() {
 
 install_kubernetes() {
   from_conda_forge kubernetes kubernetes-server kubernetes-client 'kubernetes-helm>=4' etcd
-}
-
-java_version() {
-  "$1" -XshowSettings:properties -version 2>&1 |
-    sed -n 's/^ *java\.specification\.version = //p'
-}
-
-# Prints the home of a JDK 25, if there is one in a usual place.
-has_jdk25() {
-  local home
-  for home in "${JAVA_HOME:-}" "${JAVA_HOME_25_X64:-}" "${JAVA_HOME_25_ARM64:-}" /usr/lib/jvm/*25* \
-    /opt/*jdk*25* "$HOME"/.sdkman/candidates/java/25* "$HOME"/.jdks/*25* \
-    /Library/Java/JavaVirtualMachines/*25*/Contents/Home "$scratch/jdk25/lib/jvm"; do
-    if [[ -x $home/bin/javac && $(java_version "$home/bin/java") == 25 ]]; then
-      echo "$home"
-      return
-    fi
-  done
-  return 1
-}
-
-install_jdk25() {
-  from_conda_forge jdk25 openjdk=25
 }

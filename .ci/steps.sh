@@ -3,7 +3,7 @@
 # shellcheck shell=bash
 
 if ! command -v mvn >/dev/null; then
-  echo "there is no mvn in the PATH; install Maven 3.8 or later" >&2
+  echo "there is no mvn in the PATH; install Maven 3.10 or later" >&2
   exit 2
 fi
 

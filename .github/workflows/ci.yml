@@ -15,13 +15,8 @@ concurrency:
 
 jobs:
   verify:
-    name: verify on JDK ${{ matrix.java }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        java: ['17', '25']
     steps:
       - uses: actions/checkout@v7
         with:
@@ -29,7 +24,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: '25'
           cache: maven
       - name: let Chromium create its sandbox, which Ubuntu's AppArmor forbids
         run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
@@ -38,7 +33,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: reports-jdk${{ matrix.java }}
+          name: reports
           path: |
             **/target/surefire-reports/
             **/target/failsafe-reports/
@@ -81,7 +76,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - uses: mamba-org/setup-micromamba@v2 # some parts install their programs with it
       - name: let Chromium create its sandbox, which Ubuntu's AppArmor forbids
@@ -112,6 +107,6 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - run: ./mvnw${{ runner.os == 'Windows' && '.cmd' || '' }} --batch-mode --no-transfer-progress -Pdemo

@@ -23,7 +23,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - run: mvn --batch-mode --no-transfer-progress -Psimulate -Dminutes=60 -Dprofile=${{ matrix.profile }}
 
@@ -36,6 +36,6 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - run: mvn --batch-mode --no-transfer-progress -Pmutants

@@ -161,7 +161,7 @@
                     implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.github.multipaxos.cli.PaxosCommand</mainClass>
                   <manifestEntries>
-                    <!-- Netty loads a native library; JDK 24 and later ask for permission. -->
+                    <!-- Netty loads a native library, for which the JDK asks permission. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Paxos-Commit>${source.commit}</Paxos-Commit>
                   </manifestEntries>

@@ -184,13 +184,13 @@
         <curator.version>5.9.0</curator.version>
         <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
         <!-- Older versions need Netty 4.1. -->
-        <jetcd.version>0.8.6</jetcd.version>
-        <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
+        <jetcd.version>0.8.7</jetcd.version>
+        <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
         <!-- 1.4.1 names a parent that Maven Central does not have. -->
-        <jraft.version>1.3.15.bugfix</jraft.version>
-        <ratis.version>3.3.0</ratis.version>
-        <snappy.version>1.1.10.12</snappy.version>
-        <zookeeper.version>3.9.6</zookeeper.version>
+        <jraft.version>1.4.1</jraft.version>
+        <ratis.version>3.3.1</ratis.version>
+        <snappy.version>1.1.10.13</snappy.version>
+        <zookeeper.version>3.10.0</zookeeper.version>
       </properties>
       <dependencies>
         <dependency>

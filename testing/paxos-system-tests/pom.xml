@@ -98,7 +98,7 @@
       <!-- Runs a state machine that Kotlin has compiled. -->
       <groupId>org.jetbrains.kotlin</groupId>
       <artifactId>kotlin-stdlib</artifactId>
-      <version>2.1.0</version>
+      <version>2.5.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -112,7 +112,7 @@
       <!-- Reads the values of the chart, and what Helm renders. -->
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.4</version>
+      <version>2.7</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

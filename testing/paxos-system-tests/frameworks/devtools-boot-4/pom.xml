@@ -14,7 +14,7 @@
   <artifactId>devtools-under-spring-boot-4</artifactId>
 
   <properties>
-    <boot.version>4.2.0</boot.version>
+    <boot.version>4.2.1</boot.version>
     <web.starter>spring-boot-starter-webmvc</web.starter>
   </properties>
 </project>

@@ -14,6 +14,6 @@
   <artifactId>transactions-under-spring-boot-4</artifactId>
 
   <properties>
-    <boot.version>4.2.0</boot.version>
+    <boot.version>4.2.1</boot.version>
   </properties>
 </project>

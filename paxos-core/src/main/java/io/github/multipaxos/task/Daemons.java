@@ -1,6 +1,5 @@
 package io.github.multipaxos.task;
 
-import java.security.PrivilegedAction;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -30,12 +29,10 @@ public final class Daemons {
   private Daemons() {}
 
   /** Returns a factory of daemons that inherit nothing. */
-  @SuppressWarnings("removal") // up to JDK 23, nothing else keeps the callers' classes out
   public static ThreadFactory named(String name) {
     return task -> {
       Thread thread =
-          java.security.AccessController.doPrivileged(
-              (PrivilegedAction<Thread>) () -> new Thread(null, task, name, 0, false));
+          new Thread(null, task, name, 0, false);
       thread.setDaemon(true);
       thread.setContextClassLoader(Daemons.class.getClassLoader());
       return thread;

@@ -48,7 +48,7 @@ final class Job {
       Duration lockDelay,
       Termination termination,
       PrintWriter err) {
-    this.command = new ProcessBuilder(Shell.withAllSignals(words)).inheritIO();
+    this.command = new ProcessBuilder(words).inheritIO();
     this.command.environment().putAll(variables);
     this.cleanUpNanos = TO_CLEAN_UP.plus(lockDelay.dividedBy(2)).toNanos();
     this.termination = termination;

@@ -47,8 +47,8 @@ import picocli.CommandLine.Parameters;
           + " not reaped.",
       "",
       "TERM, INT, HUP, QUIT, USR1, USR2, ALRM and WINCH are passed on to the command, but"
-          + " not to its descendants. QUIT is passed on only on Linux, and before JDK 20 only with"
-          + " GNU env 8.31 or later. If the command ends after one of the first four, or with a"
+          + " not to its descendants. QUIT is passed on only on Linux."
+          + " If the command ends after one of the first four, or with a"
           + " code from 129 to 192, its descendants get SIGTERM, and the lock is held until they"
           + " have ended.",
       "",

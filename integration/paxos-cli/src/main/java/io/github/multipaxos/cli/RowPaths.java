@@ -41,15 +41,10 @@ final class RowPaths {
     return !isJson() && isTerminal();
   }
 
-  /** From JDK 22 on, there may be a console although the output is redirected. */
-  @SuppressWarnings("SystemConsoleNull") // JDK 17 has no isTerminal()
+  /** There may be a console although the output is redirected. */
   static boolean isTerminal() {
     Console console = System.console();
-    try {
-      return console != null && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException e) {
-      return true;
-    }
+    return console != null && console.isTerminal();
   }
 
   /** Returns the path that reads from a table. Parameters that are null are left out. */

@@ -11,13 +11,6 @@ import java.util.stream.Stream;
 /** Does with the system's programs what the JDK cannot do with processes. */
 final class Shell {
 
-  private static final List<String> UNBLOCK =
-      List.of("/usr/bin/env", "--default-signal=QUIT", "--");
-
-  /** Before JDK 20, a child begins with SIGQUIT blocked. */
-  private static final boolean UNBLOCKS =
-      Runtime.version().feature() < 20 && succeeds(concat(UNBLOCK, List.of("true")));
-
   private Shell() {}
 
   /** Returns the words that run a script. */
@@ -38,22 +31,6 @@ final class Shell {
         && name.equals("INT")) {
       processes.forEach(ProcessHandle::destroy);
     }
-  }
-
-  /**
-   * Returns words that run a program so that SIGQUIT reaches it. One that cannot run is left as it
-   * is, so that the JDK tells why.
-   */
-  static List<String> withAllSignals(List<String> words) {
-    if (words.isEmpty()) { // A candidate may stand without a program.
-      return words;
-    }
-    String program = words.get(0);
-    return UNBLOCKS
-            && !program.contains("=")
-            && placesOf(program).anyMatch(it -> it.isFile() && it.canExecute())
-        ? concat(UNBLOCK, words)
-        : words;
   }
 
   /** Returns whether no file has the name of this program, wherever it would be looked for. */

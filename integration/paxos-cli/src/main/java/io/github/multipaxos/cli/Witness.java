@@ -32,7 +32,7 @@ final class Witness implements AutoCloseable {
   /** Its name lacks "paxos", or {@code pkill -f paxos} would look like a signal to the group. */
   private static @Nullable Process start() {
     try {
-      return new ProcessBuilder(Shell.withAllSignals(Shell.script(SCRIPT, "witness", List.of())))
+      return new ProcessBuilder(Shell.script(SCRIPT, "witness", List.of()))
           .redirectError(Redirect.DISCARD)
           .start();
     } catch (IOException e) {

@@ -46,7 +46,7 @@ class FrozenApplicationTest {
 
   @BeforeAll
   static void compile() throws URISyntaxException {
-    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-parameters", "--release=17"));
+    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-parameters", "--release=25"));
     arguments.addAll(
         List.of(
             "-classpath",

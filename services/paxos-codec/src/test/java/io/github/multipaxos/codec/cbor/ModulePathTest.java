@@ -80,7 +80,7 @@ class ModulePathTest {
                 null,
                 null,
                 errors,
-                "--release=17",
+                "--release=25",
                 "--module-path="
                     + LIBRARIES.stream()
                         .map(Path::toString)

@@ -280,7 +280,7 @@ class ModularApplicationIT {
                 errors,
                 "-Xlint:all",
                 "-Werror",
-                "--release=17",
+                "--release=25",
                 "--module-path=" + modulePath(),
                 "-d",
                 classes.toString(),
