@@ -214,7 +214,9 @@ final class MessageRouter {
     onWatermark(from, heartbeat.ballot(), heartbeat.chosenThrough());
     roles.get().states().onAgreed(heartbeat.agreed());
     elections.acknowledge(from, heartbeat, learner.chosenThrough(), roles.get().states().newest());
-    if (!votingRight.isRestoring()) { // this release may yet fail to read the state (rule E15)
+    if (votingRight.withholdsVersions()) {
+      roles.get().reports().postpone(from, heartbeat);
+    } else {
       roles.get().reports().onHeartbeat(from, heartbeat, clock.tick());
     }
   }

@@ -163,6 +163,8 @@ public final class ProtocolCore {
       retainedLog.onPeerGone(gone.peer());
     } else if (event instanceof Event.Restore next) {
       onRestore(next);
+    } else if (event instanceof Event.FirstReplay replay) {
+      onFirstReplay(replay);
     } else if (event instanceof Event.Restarted) {
       roles.elections().onRestart();
     } else if (event instanceof Event.Admitted) {
@@ -215,6 +217,14 @@ public final class ProtocolCore {
     }
     restore = next;
     votingRight.setRestoring(next == Event.Restore.READING);
+  }
+
+  /** A founding holds all callers, so it does not wait for a replay (rule M12). */
+  private void onFirstReplay(Event.FirstReplay replay) {
+    votingRight.setInFirstReplay(replay.isUnderWay() && !founding.isUnderWay());
+    if (!votingRight.withholdsVersions()) {
+      roles.reports().resume(clock.tick());
+    }
   }
 
   /** Returns whether this node would be slow to serve, so that others campaign first (rule E3). */

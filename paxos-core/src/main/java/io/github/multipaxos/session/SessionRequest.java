@@ -23,6 +23,7 @@ public final class SessionRequest<C> {
   private static final byte COMMAND = 2;
   private static final byte WIDE = 3;
   private static final byte TURN = 4;
+  private static final byte TRIED_TURN = 5;
 
   private final long key;
   private final @Nullable SessionCommand<C> command;
@@ -166,12 +167,13 @@ public final class SessionRequest<C> {
 
   private byte[] encode(SessionCodec<C> inner) {
     if (turn != null && !turn.isPlain()) {
-      return ByteBuffer.allocate(2 + 2 * Integer.BYTES)
-          .put((byte) -TURN)
+      boolean isBounded = turn.triedMillis() != TimerTurn.UNBOUNDED;
+      ByteBuffer out = ByteBuffer.allocate(2 + 2 * Integer.BYTES + (isBounded ? Long.BYTES : 0))
+          .put((byte) -(isBounded ? TRIED_TURN : TURN))
           .putInt(turn.timers())
           .putInt(turn.repeats())
-          .put((byte) (turn.holdsBack() ? 1 : 0))
-          .array();
+          .put((byte) (turn.holdsBack() ? 1 : 0));
+      return (isBounded ? out.putLong(turn.triedMillis()) : out).array();
     } else if (command == null) {
       return new byte[] {(byte) -TICK};
     }
@@ -189,6 +191,8 @@ public final class SessionRequest<C> {
       return tick();
     } else if (kind == TURN) {
       return tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0));
+    } else if (kind == TRIED_TURN) {
+      return tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0, in.getLong()));
     } else if (kind == COMMAND || kind == WIDE) {
       return new SessionRequest<>(in.getLong(), inner.decode(in), kind == WIDE);
     }
@@ -219,7 +223,7 @@ public final class SessionRequest<C> {
     }
     return turn == null || turn.isPlain()
         ? "Tick"
-        : "Tick[timers=%s, repeats=%s, holdsBack=%s]"
-            .formatted(turn.timers(), turn.repeats(), turn.holdsBack());
+        : "Tick[timers=%s, repeats=%s, holdsBack=%s%s]"
+            .formatted(turn.timers(), turn.repeats(), turn.holdsBack(), turn.triedMillis() == TimerTurn.UNBOUNDED ? "" : ", triedMillis=" + turn.triedMillis());
   }
 }

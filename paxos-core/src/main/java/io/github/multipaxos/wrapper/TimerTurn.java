@@ -11,8 +11,13 @@ import org.jspecify.annotations.Nullable;
  *     here how many timers may share them
  * @param repeats how often it may fire those again that have not advanced
  * @param holdsBack whether the commands after it leave all timers to the ticks
+ * @param triedMillis from level 15 on, the last deadline that the trial of this turn has reached;
+ *     otherwise {@link #UNBOUNDED}
  */
-public record TimerTurn(int timers, int repeats, boolean holdsBack) {
+public record TimerTurn(int timers, int repeats, boolean holdsBack, long triedMillis) {
+
+  /** The {@code triedMillis} of a turn that may fire timers of any deadline. */
+  public static final long UNBOUNDED = Long.MAX_VALUE;
 
   /** Stands for a tick that says nothing. */
   public static final TimerTurn PLAIN = new TimerTurn(-1, 0, false);
@@ -38,6 +43,10 @@ public record TimerTurn(int timers, int repeats, boolean holdsBack) {
 
     /** Returns the turn to propose now; empty while commands have theirs. Called by any thread. */
     Optional<TimerTurn> next();
+  }
+
+  public TimerTurn(int timers, int repeats, boolean holdsBack) {
+    this(timers, repeats, holdsBack, UNBOUNDED);
   }
 
   public boolean isPlain() {

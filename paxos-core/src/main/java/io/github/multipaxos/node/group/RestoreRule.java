@@ -27,6 +27,10 @@ final class RestoreRule {
   private volatile Restore phase = Restore.DONE;
   private long beganTick;
   private long handOverTick;
+  private boolean hasStepped;
+
+  /** The last slot of the first replay while the protocol waits for its end, and otherwise 0. */
+  private long awaitedSlot;
 
   /** The latest answer to a heartbeat, if the leader has got it with a lower slot. */
   private @Nullable HeartbeatAck understated;
@@ -59,6 +63,7 @@ final class RestoreRule {
 
   /** Puts a change of the phase before the events of a step, so that it also precedes the tick. */
   void beforeStep(List<Event> events, long tick) {
+    followFirstReplay(events);
     if (phase == Restore.DONE) {
       if (!applier.isRestoring()) {
         return;
@@ -83,6 +88,21 @@ final class RestoreRule {
     if (next != phase) {
       phase = next;
       events.add(0, next);
+    }
+  }
+
+  /** Only a node that supports newer versions has any to withhold (rule M11). */
+  private void followFirstReplay(List<Event> events) {
+    if (!hasStepped) {
+      hasStepped = true;
+      if (applier.appliedThrough() < core.chosenThrough()
+          && !core.configuration().versions().supports(config.upgrades().supported())) {
+        awaitedSlot = core.chosenThrough();
+        events.addFirst(new Event.FirstReplay(true));
+      }
+    } else if (awaitedSlot > 0 && applier.appliedThrough() >= awaitedSlot) {
+      awaitedSlot = 0;
+      events.addFirst(new Event.FirstReplay(false));
     }
   }
 

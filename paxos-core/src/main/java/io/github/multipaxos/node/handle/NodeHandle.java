@@ -183,6 +183,11 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
     return node.groupName();
   }
 
+  /** Returns whether this node leads, and slows the writers for a member that lags. */
+  public boolean pacesWriters() {
+    return node.details().pacingMember().isPresent();
+  }
+
   /** Returns the part of the details that is cheap to read. */
   public NodeStatus status() {
     return node.status();

@@ -1,5 +1,6 @@
 package io.github.multipaxos.protocol.epoch;
 
+import org.jspecify.annotations.Nullable;
 import io.github.multipaxos.message.Message.Heartbeat;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.Ballot;
@@ -20,6 +21,8 @@ public final class VersionReports {
   private final Versions used;
   private Ballot leader = Ballot.NONE;
   private long reportTick;
+  private NodeId postponedFor = NodeId.NOBODY;
+  private @Nullable Heartbeat postponed;
 
   public VersionReports(ProtocolConfig config, Outbox outbox, Versions used) {
     this.config = config;
@@ -27,8 +30,22 @@ public final class VersionReports {
     this.used = used;
   }
 
+  /** Keeps a heartbeat for {@link #resume}. */
+  public void postpone(NodeId from, Heartbeat heartbeat) {
+    postponedFor = from;
+    postponed = heartbeat;
+  }
+
+  /** Reports at once, because whoever sees this node ready may request an upgrade. */
+  public void resume(long tick) {
+    if (postponed != null) {
+      onHeartbeat(postponedFor, postponed, tick);
+    }
+  }
+
   /** Responds to the leader's heartbeat with a version report, if one is due. */
   public void onHeartbeat(NodeId from, Heartbeat heartbeat, long tick) {
+    postponed = null;
     boolean isDue =
         !heartbeat.ballot().equals(leader)
             || tick - reportTick >= config.timing().electionTicks() / 2;

@@ -29,6 +29,7 @@ public final class VotingRight {
   private final boolean hasStateMachine;
   private boolean isGranted;
   private boolean isRestoring;
+  private boolean isInFirstReplay;
 
   public VotingRight(CurrentEpoch epoch, boolean isGranted, Versions supported) {
     this.hasStateMachine = supported.commands() != Versions.ANY_COMMANDS;
@@ -66,6 +67,18 @@ public final class VotingRight {
 
   public boolean isRestoring() {
     return isRestoring;
+  }
+
+  public void setInFirstReplay(boolean isInFirstReplay) {
+    this.isInFirstReplay = isInFirstReplay;
+  }
+
+  /**
+   * Returns whether this release may yet turn out to be unfit for the stored data. An upgrade to its
+   * versions would prevent the rollback (rules E15 and M11).
+   */
+  public boolean withholdsVersions() {
+    return isRestoring || isInFirstReplay;
   }
 
   /**

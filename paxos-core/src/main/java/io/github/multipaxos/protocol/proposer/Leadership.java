@@ -60,7 +60,7 @@ public final class Leadership implements ProposerState {
       Ballot ballot,
       long firstSlot,
       CurrentEpoch epoch,
-      BooleanSupplier isRestoring,
+      BooleanSupplier withholdsVersions,
       long tick) {
     this.states = states;
     this.ownDisk = new SlowDiskDetector(config);
@@ -77,7 +77,7 @@ public final class Leadership implements ProposerState {
     this.rounds = new ReadRounds(outbox);
     this.lease = new Lease(config.timing().lease(), peers);
     this.transfer = new LeadershipTransfer(config, outbox, ballot, peers);
-    this.change = new MembershipChange(config, outbox, epoch, isRestoring, peers, states, tick);
+    this.change = new MembershipChange(config, outbox, epoch, withholdsVersions, peers, states, tick);
     this.members = config.membership().all();
   }
 

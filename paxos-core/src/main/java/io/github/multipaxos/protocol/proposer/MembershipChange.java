@@ -64,7 +64,7 @@ final class MembershipChange {
       ProtocolConfig config,
       Outbox outbox,
       CurrentEpoch epoch,
-      BooleanSupplier isRestoring,
+      BooleanSupplier withholdsVersions,
       PeerProgress peers,
       DivergenceDetector states,
       long tick) {
@@ -73,7 +73,7 @@ final class MembershipChange {
     this.outbox = outbox;
     this.epoch = epoch;
     this.peers = peers;
-    this.upgrade = new VersionUpgrade(config, outbox, epoch, isRestoring, peers);
+    this.upgrade = new VersionUpgrade(config, outbox, epoch, withholdsVersions, peers);
     this.behindTick = tick;
   }
 

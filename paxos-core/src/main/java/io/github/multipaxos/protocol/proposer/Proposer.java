@@ -247,7 +247,7 @@ public final class Proposer {
             preparation.ballot(),
             chosenThrough + 1,
             epoch,
-            votingRight::isRestoring,
+            votingRight::withholdsVersions,
             tick);
     state = leadership;
     onLeaderKnown();

@@ -29,7 +29,7 @@ final class VersionUpgrade {
 
   private final ProtocolConfig config;
   private final CurrentEpoch epoch;
-  private final BooleanSupplier isRestoring;
+  private final BooleanSupplier withholdsVersions;
   private final UpgradeDelays delays;
   private final SortedMap<NodeId, VersionReport> reports = new TreeMap<>();
   private final PeerProgress peers;
@@ -47,9 +47,9 @@ final class VersionUpgrade {
       ProtocolConfig config,
       Outbox outbox,
       CurrentEpoch epoch,
-      BooleanSupplier isRestoring,
+      BooleanSupplier withholdsVersions,
       PeerProgress peers) {
-    this.isRestoring = isRestoring;
+    this.withholdsVersions = withholdsVersions;
     this.peers = peers;
     this.config = config;
     this.epoch = epoch;
@@ -70,7 +70,7 @@ final class VersionUpgrade {
 
   private Versions supportedBy(NodeId member, long tick) {
     if (member.equals(config.self())) {
-      return isRestoring.getAsBoolean() ? used() : config.upgrades().supported(); // rule E15
+      return withholdsVersions.getAsBoolean() ? used() : config.upgrades().supported();
     }
     VersionReport report = reports.get(member);
     boolean isRecent =

@@ -314,6 +314,12 @@ public sealed interface Event {
    */
   record Restarted() implements Event {}
 
+  /**
+   * Says whether the state machine has yet to apply the slots that were chosen before this start.
+   * Until then, its release may fail the comparison with the earlier state (rule M11).
+   */
+  record FirstReplay(boolean isUnderWay) implements Event {}
+
   /** Says how far this node is with a snapshot (rule E15). It holds until the next report. */
   enum Restore implements Event {
     /** The state machine has yet to read the snapshot. */

@@ -46,6 +46,7 @@ public final class TableFormats {
   private static final long RETENTION_MILLIS = 86_400_000;
 
   private static final byte[] TURN = {-4, 0, 0, 1, 2, 0, 0, 0, 7, 1};
+  private static final byte[] TRIED_TURN = {-5, 0, 0, 1, 2, 0, 0, 0, 7, 1, 0, 0, 0, 0, 0, 0, 2, 3};
 
   private TableFormats() {}
 
@@ -84,6 +85,13 @@ public final class TableFormats {
                     assertThat(ticks().decode(ByteBuffer.wrap(it)))
                         .hasToString("Tick[timers=258, repeats=7, holdsBack=true]"))
             .example("held-back", TableFormats::heldBack, TableFormats::restoreHeldBack),
+        new Format("tried-turn")
+            .example(
+                "tick",
+                () -> ticks().encode(ticks().decode(ByteBuffer.wrap(TRIED_TURN))),
+                it ->
+                    assertThat(ticks().decode(ByteBuffer.wrap(it)))
+                        .hasToString("Tick[timers=258, repeats=7, holdsBack=true, triedMillis=515]")),
         new Format("table-types")
             .mayGrow()
             .example("snapshot", () -> Values.bytesOf(filled().snapshot()), TableFormats::readRows)

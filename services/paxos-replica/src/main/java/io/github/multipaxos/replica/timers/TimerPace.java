@@ -1,5 +1,6 @@
 package io.github.multipaxos.replica.timers;
 
+import io.github.multipaxos.replica.transaction.TimerFiring.Allowance;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -204,9 +205,9 @@ final class TimerPace {
     long fitting = work.fired * budgetNanos / Math.max(1, work.nanos);
     fitting = Math.min(fitting, work.fired * (TURN_BYTES << doublings) / Math.max(1, work.bytes));
     timers = (int) Math.max(1, Math.min(fitting, 4L * work.fired));
-    long untriedNanos = work.nanos * TimerTurns.UNTRIED_TIMERS / work.fired;
+    long untriedNanos = work.nanos * Allowance.UNTRIED / work.fired;
     gainsByTrial =
-        timers > TimerTurns.UNTRIED_TIMERS && untriedNanos < Math.max(TURN_NANOS, turnNanos / 4);
+        timers > Allowance.UNTRIED && untriedNanos < Math.max(TURN_NANOS, turnNanos / 4);
   }
 
   boolean wantsHold() {
@@ -235,6 +236,11 @@ final class TimerPace {
   /** Returns how long the next turn should take. */
   long budgetNanos() {
     return budgetNanos;
+  }
+
+  /** Returns whether the rest would still last if commands were busy. */
+  boolean isInLongestRest(long nowNanos) {
+    return costNanos > 0 && nowNanos - endNanos - trialNanos < longestRestNanos();
   }
 
   /** Without busy commands, the short rest is for the reads. */

@@ -1,5 +1,6 @@
 package io.github.multipaxos.replica.timers;
 
+import io.github.multipaxos.replica.transaction.TimerFiring.Allowance;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
@@ -86,7 +87,7 @@ public final class TimerProposals {
     }
     boolean isTrying = tried != null && !tried.isDone();
     boolean isOverdue = isFirst || nowNanos - turnNanos >= LONGEST_GAP_NANOS;
-    boolean mayFire = !isPaused && !isTrying && !pace.isResting(nowNanos);
+    boolean mayFire = !isPaused && !isTrying && !isResting(nowNanos);
     boolean needsHold = pace.wantsHold() && !isHeldBack;
     if (!mayFire && !needsHold && (isTrying || !isOverdue)) {
       return Optional.empty();
@@ -98,21 +99,28 @@ public final class TimerProposals {
     return Optional.of(turn);
   }
 
+  /** The time that paced writers leave is meant for the member that lags (rule C11). */
+  private boolean isResting(long nowNanos) {
+    PaxosNode<?, ?> leader = node;
+    return pace.isResting(nowNanos)
+        || (pace.isInLongestRest(nowNanos) && leader != null && NodeHandle.of(leader).pacesWriters());
+  }
+
   private TimerTurn fitting(@Nullable CompletableFuture<TimerTrial.Result> tried) {
-    int untried = Math.min(pace.timers(), TimerTurns.UNTRIED_TIMERS);
+    int untried = Math.min(pace.timers(), Allowance.UNTRIED);
     if (tried == null || tried.isCompletedExceptionally()) {
-      return turn(untried, 0);
+      return new TimerTurn(untried, 0, pace.wantsHold());
     }
     TimerTrial.Result reached = tried.join();
     int repeats = (int) Math.max(0, reached.repeats() - overtaken(reached.jobs()));
     if (repeats == 0 || !countsJobs) {
       // Timers that become due after the trial may have as many places as without one.
-      return turn(Math.max(reached.due(), reached.isSpent() ? 1 : untried), repeats);
-    } else if (reached.due() > reached.jobs() + TimerTurns.UNTRIED_TIMERS) {
+      return turn(Math.max(reached.due(), reached.isSpent() ? 1 : untried), repeats, reached);
+    } else if (reached.due() > reached.jobs() + Allowance.UNTRIED) {
       // The turn cannot name both numbers, so an untried job could take these repeats.
-      return turn(reached.due(), Math.min(repeats, TimerTurns.UNTRIED_TIMERS));
+      return turn(reached.due(), Math.min(repeats, Allowance.UNTRIED), reached);
     }
-    return turn(reached.jobs(), repeats);
+    return turn(reached.jobs(), repeats, reached);
   }
 
   /**
@@ -144,8 +152,10 @@ public final class TimerProposals {
     return running;
   }
 
-  private TimerTurn turn(int timers, int repeats) {
-    return new TimerTurn(timers, repeats, pace.wantsHold());
+  /** If a command cancels the tried timers, the turn must not reach the ones behind them. */
+  private TimerTurn turn(int timers, int repeats, TimerTrial.Result reached) {
+    boolean isBounded = countsJobs && reached.due() > Allowance.UNTRIED;
+    return new TimerTurn(timers, repeats, pace.wantsHold(), isBounded ? reached.lastMillis() : TimerTurn.UNBOUNDED);
   }
 
   private TimerTrial.Result measure(Moment at) {

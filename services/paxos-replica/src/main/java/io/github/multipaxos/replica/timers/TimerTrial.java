@@ -15,8 +15,12 @@ import java.util.function.LongSupplier;
  */
 final class TimerTrial {
 
-  /** What a trial has reached, and whether the budget has ended it. Jobs share the repeats. */
-  record Result(int due, int repeats, int jobs, boolean isSpent, long nanos) {}
+  /**
+   * What a trial has reached, and whether the budget has ended it. Jobs share the repeats.
+   *
+   * @param lastMillis the latest deadline of its timers
+   */
+  record Result(int due, int repeats, int jobs, long lastMillis, boolean isSpent, long nanos) {}
 
   /** A call that exceeds the budget by this time may never return. */
   private static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -26,6 +30,7 @@ final class TimerTrial {
   private final TimerFiring firing;
   private LongSupplier bytes = () -> 0;
   private long endNanos;
+  private long lastMillis;
   private boolean isSpent;
 
   /** Each call sets this anew, which shows the counters to other threads. */
@@ -50,7 +55,7 @@ final class TimerTrial {
       isCalling = false;
     }
     int due = firing.fired() - firing.repeated();
-    return new Result(due, firing.repeated(), firing.jobs(), isSpent, clock.getAsLong() - began);
+    return new Result(due, firing.repeated(), firing.jobs(), lastMillis, isSpent, clock.getAsLong() - began);
   }
 
   /**
@@ -63,18 +68,20 @@ final class TimerTrial {
     }
     int repeats = firing.jobs() > 0 ? firing.fired() + 1 : 0;
     int due = firing.fired() - firing.repeated() + 1;
-    return Optional.of(new Result(due, repeats, firing.jobs(), /* isSpent= */ true, 0));
+    return Optional.of(new Result(due, repeats, firing.jobs(), lastMillis, /* isSpent= */ true, 0));
   }
 
   private void run(int most, long budgetNanos, Moment at) {
     bytes = transactions.countBytes();
     endNanos = clock.getAsLong() + budgetNanos;
     isSpent = false;
+    lastMillis = Long.MIN_VALUE;
     firing.allow(new Allowance(most, most, most, most));
     firing.run(at, /* continues= */ false);
   }
 
   private boolean fire(Store.Timer timer, Moment at) {
+    lastMillis = Math.max(lastMillis, timer.atMillis());
     isCalling = true;
     boolean mayRepeat = transactions.tryTimer(timer, at);
     isSpent = clock.getAsLong() - endNanos >= 0 || bytes.getAsLong() >= TimerPace.TURN_BYTES;

@@ -19,10 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimerTurns implements TimerTurn.Taker {
 
-  /** A request has to fire its timers without knowing their cost, so it fires few. */
-  static final int UNTRIED_TIMERS = 32;
-
-  private static final Allowance OF_COMMAND = new Allowance(UNTRIED_TIMERS, UNTRIED_TIMERS, 0, 0);
+  private static final Allowance OF_COMMAND = new Allowance(Allowance.UNTRIED, Allowance.UNTRIED, 0, 0);
 
   private final Transactions<?> transactions;
   private final TimerFiring firing;
@@ -71,11 +68,11 @@ public final class TimerTurns implements TimerTurn.Taker {
       return isHeldBack ? Allowance.NOTHING : OF_COMMAND;
     } else if (turn.repeats() > 0 && transactions.calls().isLossless()) {
       // A job that a command has begun since the trial must not get the repeats of another.
-      int due = turn.timers() + UNTRIED_TIMERS;
-      return new Allowance(due + turn.repeats(), due, turn.repeats(), turn.timers());
+      int due = turn.timers() + Allowance.UNTRIED;
+      return new Allowance(due + turn.repeats(), due, turn.repeats(), turn.timers(), turn.triedMillis());
     }
-    int due = Math.max(turn.timers(), isHeldBack || turn.holdsBack() ? 0 : UNTRIED_TIMERS);
-    return new Allowance(Math.max(due, turn.repeats()), due, turn.repeats(), Integer.MAX_VALUE);
+    int due = Math.max(turn.timers(), isHeldBack || turn.holdsBack() ? 0 : Allowance.UNTRIED);
+    return new Allowance(Math.max(due, turn.repeats()), due, turn.repeats(), Integer.MAX_VALUE, turn.triedMillis());
   }
 
   /** Runs the machine's {@code onTime}, which fires the timers, and notes what that has cost. */

@@ -1,5 +1,6 @@
 package io.github.multipaxos.replica.transaction;
 
+import io.github.multipaxos.wrapper.TimerTurn;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.table.store.Store;
@@ -18,13 +19,25 @@ public final class TimerFiring {
    * @param due how many of these may be due ones
    * @param repeats how many may be ones that have just fired without advancing
    * @param jobs nothing repeats while more timers than these wait for a repeat
+   * @param triedMillis a timer with a later deadline fires only among the first {@link #UNTRIED}
    */
-  public record Allowance(int timers, int due, int repeats, int jobs) {
+  public record Allowance(int timers, int due, int repeats, int jobs, long triedMillis) {
+
+    /** A request has to fire its timers without knowing their cost, so it fires few. */
+    public static final int UNTRIED = 32;
 
     public static final Allowance NOTHING = new Allowance(0, 0, 0, 0);
 
     /** That of every request below level 14. */
     public static final Allowance FIXED = new Allowance(1000, 1000, 256, 1000);
+
+    public Allowance(int timers, int due, int repeats, int jobs) {
+      this(timers, due, repeats, jobs, TimerTurn.UNBOUNDED);
+    }
+
+    private boolean admits(Store.Timer timer, int firedDue) {
+      return firedDue < due && (firedDue < UNTRIED || timer.atMillis() <= triedMillis);
+    }
   }
 
   private final Store<?> store;
@@ -93,7 +106,7 @@ public final class TimerFiring {
     Store.Timer due = dueTimer(at);
     for (; fired < allowance.timers; fired++) {
       Store.Timer timer = due != null ? due : timerToRepeat(at);
-      if (timer == null || (due != null && fired - repeated >= allowance.due)) {
+      if (timer == null || (due != null && !allowance.admits(due, fired - repeated))) {
         break;
       }
       if (fire.test(timer, at)) {

@@ -45,7 +45,7 @@ final class Answers {
   /** A command that was sent, and how many calls of it the model had then. */
   record Sent(Order order, int earlierCalls) {}
 
-  private record Call(long slot, Consumer<Model> effect) {}
+  private record Call(long slot, boolean isCommand, Consumer<Model> effect) {}
 
   /** What has become of all requests with one command. */
   private static final class Fate {
@@ -86,6 +86,11 @@ final class Answers {
 
   Model model() {
     return model;
+  }
+
+  /** Returns how many commands some member has applied in later slots than this one. */
+  long commandsAfter(long slot) {
+    return calls.reversed().stream().takeWhile(it -> it.slot > slot).filter(Call::isCommand).count();
   }
 
   /** Returns the slot that a linearizable read must see if it begins now. */
@@ -158,7 +163,7 @@ final class Answers {
         command instanceof Keyed keyed
             ? it -> it.apply(keyed.key(), keyed.retentionMillis(), order, session, at)
             : it -> it.apply(order, session, at);
-    calls.add(new Call(at.slot(), it -> Objects.requireNonNull(call.apply(it))));
+    calls.add(new Call(at.slot(), true, it -> Objects.requireNonNull(call.apply(it))));
     Fate fate = fates.get(order.id());
     fate.outcomes.add(call.apply(model));
     fate.slot = at.slot();
@@ -168,7 +173,7 @@ final class Answers {
   /** Notes a timer that a member fires. */
   void onTimer(Position position, Meter.Timer kind, Object key, Moment at) {
     if (isNew(position)) {
-      calls.add(new Call(at.slot(), it -> it.fire(kind, key, at)));
+      calls.add(new Call(at.slot(), false, it -> it.fire(kind, key, at)));
       if (!model.fire(kind, key, at)) {
         story.violate(
             "V1", "the timer " + kind + " of " + key + " has fired, but is not due at " + at);

@@ -11,6 +11,7 @@ final class Lateness {
 
   private final Cluster cluster;
   private Mark mark;
+  private long pacedNanos = -1;
 
   Lateness(Cluster cluster) {
     this.cluster = cluster;
@@ -19,6 +20,9 @@ final class Lateness {
   /** Called each second. The deadlines are the model's, and the clock is the true one. */
   void check() {
     long now = cluster.nanos();
+    if (cluster.leader().flatMap(it -> it.pacingMember()).isPresent()) {
+      pacedNanos = now;
+    }
     long lateMillis = cluster.driver.wallMillis() - cluster.answers.model().firstDeadlineMillis();
     NodeProcess leader =
         cluster.replicas().stream()
@@ -33,7 +37,8 @@ final class Lateness {
     } else if (now - mark.nanos >= WINDOW) {
       long busyNanos = leader.shop().busyNanos() - mark.busyNanos;
       cluster.story.count("ten seconds with late timers");
-      if (busyNanos < WINDOW / 2) {
+      // Beside paced writers, timers get a third of the time (rule BD12).
+      if (busyNanos < WINDOW / (pacedNanos >= mark.nanos ? 4 : 2)) {
         cluster.story.violate(
             "V7",
             "a timer is %d ms late, although the leader has worked for only %d ms of ten seconds"

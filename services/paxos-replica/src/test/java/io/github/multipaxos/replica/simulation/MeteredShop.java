@@ -51,12 +51,6 @@ final class MeteredShop implements Meter {
   private long busyNanos;
   private long discardMillis;
 
-  /**
-   * When a call has last seen a backlog of cheap timers, and how many the present call has fired.
-   */
-  private long backlogMillis;
-
-  private int cheapTimers;
   private int touchedRows;
   private long undoBytes;
   private boolean hasExhaustedHeap;
@@ -142,10 +136,15 @@ final class MeteredShop implements Meter {
     return Math.min(LONGEST_NANOS / 4, (long) (factor * cluster.plan.commandNanos()));
   }
 
+  /** A command can remove the documents that a turn or a step was tried on (rules BD12 and RL9). */
+  private boolean isTooLong(Moment at) {
+    return callNanos > LONGEST_NANOS && at.timeMillis() - discardMillis > 2000;
+  }
+
   /** Checks a command of the library, or the trial of one. */
-  private void checkStep(Object step) {
+  private void checkStep(Object step, boolean isTooLong) {
     cluster.rates.onStep(member, callNanos);
-    if (callNanos > LONGEST_NANOS) {
+    if (isTooLong) {
       cluster.story.violate("V4", step + " takes " + callNanos / 1_000_000 + " ms");
     }
   }
@@ -208,8 +207,6 @@ final class MeteredShop implements Meter {
     }
     if (kind == Timer.JOB) {
       checkHeap();
-    } else if (++cheapTimers >= 100) {
-      backlogMillis = at.timeMillis();
     }
   }
 
@@ -231,7 +228,6 @@ final class MeteredShop implements Meter {
     slot = slotOfRequest;
     callNanos = 0;
     touchedRows = 0;
-    cheapTimers = 0;
   }
 
   private void endCall() {
@@ -262,7 +258,7 @@ final class MeteredShop implements Meter {
         spend(costOf(order));
         discardMillis = order instanceof Requests.Discard ? at.timeMillis() : discardMillis;
       } else {
-        checkStep(command);
+        checkStep(command, command instanceof MigrationStep ? isTooLong(at) : callNanos > LONGEST_NANOS);
       }
       endCall();
       return reply;
@@ -273,7 +269,7 @@ final class MeteredShop implements Meter {
       beginCall(0);
       StepTrial.Result result = super.tryStep(step, budgetNanos, at);
       cluster.story.count("trials of a step");
-      checkStep("the trial of " + step);
+      checkStep("the trial of " + step, callNanos > LONGEST_NANOS);
       endCall();
       return result;
     }
@@ -296,9 +292,7 @@ final class MeteredShop implements Meter {
       if (callNanos > 0) {
         cluster.rates.onTimers(member, callNanos);
       }
-      // A command can remove the documents or the timers that a turn was tried on (rule BD12).
-      long changedMillis = Math.max(discardMillis, cheapTimers < 100 ? backlogMillis : 0);
-      if (callNanos > LONGEST_NANOS && at.timeMillis() - changedMillis > 2000) {
+      if (isTooLong(at)) {
         cluster.story.violate(
             "V4", "the timers of one request take " + callNanos / 1_000_000 + " ms");
       }

@@ -139,7 +139,11 @@ final class Mishaps {
       }
       case PAUSED -> {
         process.pause();
-        yield process::resume;
+        node.paused = node.process;
+        yield () -> {
+          node.paused = null;
+          process.resume();
+        };
       }
       case DOWN, POWER_CUT -> stop(List.of(node), kind == Kind.POWER_CUT);
       case BLACKOUT ->

@@ -41,6 +41,9 @@ final class Node {
   /** Whether the operator is stopping it, or has stopped it on purpose. */
   boolean isInService;
 
+  /** The process that a mishap has paused, if any. */
+  NodeProcess paused;
+
   /** Null while it is down. */
   NodeProcess process;
 
@@ -64,6 +67,10 @@ final class Node {
 
   boolean isUp() {
     return process != null;
+  }
+
+  boolean isPaused() {
+    return isUp() && process.equals(paused);
   }
 
   boolean hasMishap() {

@@ -30,12 +30,14 @@ final class Waits {
   /** The best value of something that should rise, and since when it has been silent. */
   private record Mark(long best, long sinceNanos) {}
 
+  private record Gauge(NodeProcess process, String unit) {}
+
   private final Cluster cluster;
   private Map<String, Mark> marks = new HashMap<>();
   private Map<String, Mark> earlier = Map.of();
 
   /** The best progress of each process of a joiner, and when that process was first seen. */
-  private final Map<NodeProcess, Mark> ofProcesses = new HashMap<>();
+  private final Map<Gauge, Mark> ofProcesses = new HashMap<>();
 
   private final Map<NodeProcess, Long> firstLed = new HashMap<>();
 
@@ -47,7 +49,9 @@ final class Waits {
   void check() {
     earlier = marks;
     marks = new HashMap<>();
-    cluster.leader().ifPresent(this::check);
+    if (cluster.replicas().stream().noneMatch(it -> cluster.leads(it) && it.isPaused())) {
+      cluster.leader().ifPresent(this::check);
+    }
   }
 
   private void check(NodeDetails leader) {
@@ -114,7 +118,10 @@ final class Waits {
                 && cluster.nodes().stream()
                     .filter(it -> joining.contains(it.nodeId()))
                     .anyMatch(it -> isNamed(it) || behind(it, leader) >= CAUGHT_UP_SLOTS);
-        boolean isExcused = gainsSinceItsStart(node, -behind) || isNamed(node) || waitsForOther;
+        // Paced writers leave slots with few commands, so a joiner can gain in commands alone.
+        boolean gainsInSlots = gainsSinceItsStart(node, "slots", -behind);
+        boolean gainsInCommands = gainsSinceItsStart(node, "commands", -cluster.answers.commandsAfter(its.appliedSlot()));
+        boolean isExcused = gainsInSlots || gainsInCommands || isNamed(node) || waitsForOther;
         watch("the joining " + node, -behind, isExcused, violate);
       }
       if (leader.pacingMember().equals(Optional.of(node.nodeId()))) {
@@ -141,10 +148,11 @@ final class Waits {
    * Returns whether a steady process has come closer than ever. After a restart it replays its log,
    * and may need more than a minute to get as far as the process before it.
    */
-  private boolean gainsSinceItsStart(Node node, long progress) {
+  private boolean gainsSinceItsStart(Node node, String unit, long progress) {
+ Gauge gauge = new Gauge(node.process, unit);
     Mark mark =
-        ofProcesses.computeIfAbsent(node.process, any -> new Mark(progress, cluster.nanos()));
-    ofProcesses.put(node.process, new Mark(Math.max(progress, mark.best), mark.sinceNanos));
+        ofProcesses.computeIfAbsent(gauge, any -> new Mark(progress, cluster.nanos()));
+    ofProcesses.put(gauge, new Mark(Math.max(progress, mark.best), mark.sinceNanos));
     return progress > mark.best && cluster.nanos() - mark.sinceNanos >= STEADY_PROCESS;
   }
 

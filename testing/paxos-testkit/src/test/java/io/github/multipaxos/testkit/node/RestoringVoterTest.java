@@ -6,6 +6,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
@@ -183,6 +185,26 @@ class RestoringVoterTest {
     finish(3);
     cluster.advance(ofMinutes(6));
     assertThat(cluster.node(1).details().members().versions().commands()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void anUpgradeWaitsForTheReplayOfTheLog(int replaying) throws IOException {
+    writeForSeconds(1, 2);
+    commandVersion = 2;
+    IntStream.rangeClosed(1, 3).forEach(this::restart);
+    cluster.process(replaying).holdStateMachine(true);
+    cluster.process(replaying).stepped().restore();
+    cluster.advance(ofSeconds(5));
+    finish(2);
+    finish(4 - replaying);
+
+    cluster.advance(ofMinutes(6));
+    assertThat(cluster.node(2).details().members().versions().commands()).isEqualTo(1);
+
+    cluster.process(replaying).holdStateMachine(false);
+    cluster.advance(ofMinutes(6));
+    assertThat(cluster.node(2).details().members().versions().commands()).isEqualTo(2);
   }
 
   @Test
