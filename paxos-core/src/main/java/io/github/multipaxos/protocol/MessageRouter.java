@@ -36,10 +36,7 @@ import io.github.multipaxos.protocol.step.Outbox;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Passes every kind of message to the classes that act on it. Has no state of its own. {@code
- * MessageRoutesTest} fails if a kind of {@link Message} has no branch in {@link #route}.
- */
+/** Passes every kind of message to the classes that act on it. Has no state of its own. */
 final class MessageRouter {
 
   private final Outbox outbox;
@@ -99,68 +96,52 @@ final class MessageRouter {
 
   /** Has one branch for each kind of message. The most frequent kinds come first. */
   private void route(NodeId from, Message message) {
-    // Phase 2 and heartbeats
-    if (message instanceof Accept accept) {
-      onAccept(from, accept);
-    } else if (message instanceof Message.Accepted accepted) {
-      onAccepted(from, accepted);
-    } else if (message instanceof Message.Chosen chosen) {
-      onChosen(from, chosen);
-    } else if (message instanceof Heartbeat heartbeat) {
-      onHeartbeat(from, heartbeat);
-    } else if (message instanceof Message.HeartbeatAck ack) {
-      proposer().onHeartbeatAck(from, ack, learner.chosenThrough(), clock.tick());
-
+    switch (message) {
+      // Phase 2 and heartbeats
+      case Accept accept -> onAccept(from, accept);
+      case Message.Accepted accepted -> onAccepted(from, accepted);
+      case Message.Chosen chosen -> onChosen(from, chosen);
+      case Heartbeat heartbeat -> onHeartbeat(from, heartbeat);
+      case Message.HeartbeatAck ack ->
+          proposer().onHeartbeatAck(from, ack, learner.chosenThrough(), clock.tick());
       // Client requests
-    } else if (message instanceof Forward forward) {
-      clients.forwardedCommands().onForward(from, forward);
-    } else if (message instanceof Refused refused) {
-      clients.onRefused(refused);
-      elections().onRefused(refused);
-    } else if (message instanceof ReadIndexRequest request) {
-      proposer().onReadIndexRequest(from, request, learner.chosenThrough(), clock.tick());
-    } else if (message instanceof ReadIndexResponse index) {
-      clients.onReadIndexResponse(index);
-
+      case Forward forward -> clients.forwardedCommands().onForward(from, forward);
+      case Refused refused -> {
+        clients.onRefused(refused);
+        elections().onRefused(refused);
+      }
+      case ReadIndexRequest request ->
+          proposer().onReadIndexRequest(from, request, learner.chosenThrough(), clock.tick());
+      case ReadIndexResponse index -> clients.onReadIndexResponse(index);
       // Elections and phase 1
-    } else if (message instanceof Message.PreVoteRequest request) {
-      elections().onPreVoteRequest(from, request, acceptor.promised());
-    } else if (message instanceof Message.PreVoteResponse answer) {
-      proposer().onPreVoteResponse(from, answer);
-    } else if (message instanceof Prepare prepare) {
-      onPrepare(from, prepare);
-    } else if (message instanceof Message.Promise promise) {
-      proposer().onPromise(from, promise, clock.tick());
-    } else if (message instanceof Message.Nack nack) {
-      elections().onNack(nack);
-    } else if (message instanceof Message.TimeoutNow timeoutNow) {
-      elections().onTimeoutNow(timeoutNow, acceptor.promised(), learner.chosenThrough());
-
+      case Message.PreVoteRequest request ->
+          elections().onPreVoteRequest(from, request, acceptor.promised());
+      case Message.PreVoteResponse answer -> proposer().onPreVoteResponse(from, answer);
+      case Prepare prepare -> onPrepare(from, prepare);
+      case Message.Promise promise -> proposer().onPromise(from, promise, clock.tick());
+      case Message.Nack nack -> elections().onNack(nack);
+      case Message.TimeoutNow timeoutNow ->
+          elections().onTimeoutNow(timeoutNow, acceptor.promised(), learner.chosenThrough());
       // Catch-up
-    } else if (message instanceof Fetch fetch) {
-      retainedLog.onFetch(from, fetch);
-    } else if (message instanceof Decrees decrees) {
-      retainedLog.onDecrees(from, decrees);
-    } else if (message instanceof SnapshotRequest request) {
-      retainedLog.onSnapshotRequest(from, request);
-    } else if (message instanceof SnapshotPart part) {
-      retainedLog.onSnapshotPart(from, part);
-
+      case Fetch fetch -> retainedLog.onFetch(from, fetch);
+      case Decrees decrees -> retainedLog.onDecrees(from, decrees);
+      case SnapshotRequest request -> retainedLog.onSnapshotRequest(from, request);
+      case SnapshotPart part -> retainedLog.onSnapshotPart(from, part);
       // Membership and upgrades
-    } else if (message instanceof MembershipRequest request) {
-      proposer().leadership().ifPresent(it -> it.onMembershipRequest(from, request, clock.tick()));
-    } else if (message instanceof MembershipRefused refused) {
-      outbox.notice(new Notice.ChangeRefused(refused.request(), refused.reason()));
-    } else if (message instanceof SupportedVersions reported) {
-      onSupported(from, reported);
-
+      case MembershipRequest request ->
+          proposer()
+              .leadership()
+              .ifPresent(it -> it.onMembershipRequest(from, request, clock.tick()));
+      case MembershipRefused refused ->
+          outbox.notice(new Notice.ChangeRefused(refused.request(), refused.reason()));
+      case SupportedVersions reported -> onSupported(from, reported);
       // Links between nodes
-    } else if (message instanceof Reachability) { // passed on only if the sender is not a member
-      retainedLog.onUnknownPeer(from);
-    } else if (message instanceof Relayed || message instanceof Introduction) {
-      // Ignored: the node handles these before the protocol.
-    } else {
-      throw new IllegalStateException("no route for " + message);
+      case Reachability _ ->
+          // passed on only if the sender is not a member
+          retainedLog.onUnknownPeer(from);
+      case Relayed _, Introduction _ -> {
+        // Ignored: the node handles these before the protocol.
+      }
     }
   }
 

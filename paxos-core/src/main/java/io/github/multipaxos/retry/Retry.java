@@ -80,7 +80,7 @@ public final class Retry<T> {
 
   private void attempt(long leftNanos) {
     try {
-      var unused =
+      var _ =
           call.apply(Duration.ofNanos(policy.attemptNanos(leftNanos))).whenComplete(this::ended);
     } catch (Exception | Error e) { // of a codec; a session must still release the sequence number
       outcome.completeExceptionally(e);

@@ -23,7 +23,7 @@ public interface RetryTimer {
         @Override
         public void after(long nanos, Runnable task) {
           Executor pool = Daemons.withCallersLoader(Daemons.POOL);
-          var unused = timer.schedule(() -> pool.execute(task), nanos, TimeUnit.NANOSECONDS);
+          var _ = timer.schedule(() -> pool.execute(task), nanos, TimeUnit.NANOSECONDS);
         }
 
         @Override

@@ -168,11 +168,12 @@ public final class SessionRequest<C> {
   private byte[] encode(SessionCodec<C> inner) {
     if (turn != null && !turn.isPlain()) {
       boolean isBounded = turn.triedMillis() != TimerTurn.UNBOUNDED;
-      ByteBuffer out = ByteBuffer.allocate(2 + 2 * Integer.BYTES + (isBounded ? Long.BYTES : 0))
-          .put((byte) -(isBounded ? TRIED_TURN : TURN))
-          .putInt(turn.timers())
-          .putInt(turn.repeats())
-          .put((byte) (turn.holdsBack() ? 1 : 0));
+      ByteBuffer out =
+          ByteBuffer.allocate(2 + 2 * Integer.BYTES + (isBounded ? Long.BYTES : 0))
+              .put((byte) -(isBounded ? TRIED_TURN : TURN))
+              .putInt(turn.timers())
+              .putInt(turn.repeats())
+              .put((byte) (turn.holdsBack() ? 1 : 0));
       return (isBounded ? out.putLong(turn.triedMillis()) : out).array();
     } else if (command == null) {
       return new byte[] {(byte) -TICK};
@@ -187,18 +188,16 @@ public final class SessionRequest<C> {
   /** The first byte is negative, so that it differs from every format of a session command. */
   private static <C> SessionRequest<C> decode(ByteBuffer in, Codec<SessionCommand<C>> inner) {
     int kind = -in.get();
-    if (kind == TICK) {
-      return tick();
-    } else if (kind == TURN) {
-      return tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0));
-    } else if (kind == TRIED_TURN) {
-      return tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0, in.getLong()));
-    } else if (kind == COMMAND || kind == WIDE) {
-      return new SessionRequest<>(in.getLong(), inner.decode(in), kind == WIDE);
-    }
-    throw new IllegalArgumentException(
-        "the log has a command that is not one of OwningSessions; these need a new cluster, with"
-            + " empty data directories");
+    return switch (kind) {
+      case TICK -> tick();
+      case TURN -> tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0));
+      case TRIED_TURN -> tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0, in.getLong()));
+      case COMMAND, WIDE -> new SessionRequest<>(in.getLong(), inner.decode(in), kind == WIDE);
+      default ->
+          throw new IllegalArgumentException(
+              "the log has a command that is not one of OwningSessions; these need a new cluster, with"
+                  + " empty data directories");
+    };
   }
 
   /** All ticks are equal. */
@@ -224,6 +223,12 @@ public final class SessionRequest<C> {
     return turn == null || turn.isPlain()
         ? "Tick"
         : "Tick[timers=%s, repeats=%s, holdsBack=%s%s]"
-            .formatted(turn.timers(), turn.repeats(), turn.holdsBack(), turn.triedMillis() == TimerTurn.UNBOUNDED ? "" : ", triedMillis=" + turn.triedMillis());
+            .formatted(
+                turn.timers(),
+                turn.repeats(),
+                turn.holdsBack(),
+                turn.triedMillis() == TimerTurn.UNBOUNDED
+                    ? ""
+                    : ", triedMillis=" + turn.triedMillis());
   }
 }

@@ -31,8 +31,7 @@ public final class Daemons {
   /** Returns a factory of daemons that inherit nothing. */
   public static ThreadFactory named(String name) {
     return task -> {
-      Thread thread =
-          new Thread(null, task, name, 0, false);
+      Thread thread = new Thread(null, task, name, 0, false);
       thread.setDaemon(true);
       thread.setContextClassLoader(Daemons.class.getClassLoader());
       return thread;
@@ -56,7 +55,7 @@ public final class Daemons {
 
   /** Runs a task with a context class loader. */
   public static void runWith(@Nullable ClassLoader loader, Runnable task) {
-    var unused =
+    var _ =
         callWith(
             loader,
             () -> {

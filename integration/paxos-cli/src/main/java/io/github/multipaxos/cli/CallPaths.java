@@ -50,7 +50,7 @@ final class CallPaths {
   String call(String name, byte[] json, Map<String, String> headers)
       throws Failure, IOException, InterruptedException {
     String prefix = group.prefix(node);
-    var unused = list(prefix, JSON); // A member that fails here has certainly done nothing.
+    var _ = list(prefix, JSON); // A member that fails here has certainly done nothing.
     Map<String, String> all = new HashMap<>(headers);
     all.put("Content-Type", JSON);
     String path = prefix + "/requests/" + percentEncoded(name);

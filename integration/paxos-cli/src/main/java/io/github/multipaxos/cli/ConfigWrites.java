@@ -26,7 +26,7 @@ final class ConfigWrites {
   private ConfigWrites() {}
 
   /** A write of one key, with its conditions. */
-  private abstract static class Write extends ServiceCommand {
+  abstract static class Write extends ServiceCommand {
 
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     String key = "";

@@ -116,11 +116,10 @@ final class ElectCommand extends ServiceCommand {
     }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", name);
-    leader.ifPresent(
-        it -> {
-          json.put("value", it.value());
-          json.put("token", it.token());
-        });
+    leader.ifPresent(it -> {
+      json.put("value", it.value());
+      json.put("token", it.token());
+    });
     return Json.of(json);
   }
 
@@ -166,7 +165,7 @@ final class ElectCommand extends ServiceCommand {
     say("leads '" + name + "' with token " + grant.token());
     Runnable onLoss = () -> say("may have lost the lead of '" + name + "'; standing again");
     if (command.isEmpty()) {
-      var unused = grant.lost().thenRun(() -> sayUnlessDone(end, onLoss));
+      var _ = grant.lost().thenRun(() -> sayUnlessDone(end, onLoss));
       return;
     }
     try {

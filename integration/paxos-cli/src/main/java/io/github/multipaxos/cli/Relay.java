@@ -94,7 +94,7 @@ final class Relay implements AutoCloseable {
 
   private void after(long millis, Runnable task) {
     try {
-      var unused = thread.schedule(task, millis, MILLISECONDS);
+      var _ = thread.schedule(task, millis, MILLISECONDS);
     } catch (RejectedExecutionException e) {
       // the job is over
     }

@@ -41,7 +41,7 @@ final class RowPaths {
     return !isJson() && isTerminal();
   }
 
-  /** There may be a console although the output is redirected. */
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null again without a terminal.
   static boolean isTerminal() {
     Console console = System.console();
     return console != null && console.isTerminal();

@@ -26,7 +26,7 @@ final class Witness implements AutoCloseable {
 
   /** Returns when the shell listens. */
   Witness() {
-    var unused = takeSignals();
+    var _ = takeSignals();
   }
 
   /** Its name lacks "paxos", or {@code pkill -f paxos} would look like a signal to the group. */

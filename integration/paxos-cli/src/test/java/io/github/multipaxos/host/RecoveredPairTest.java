@@ -62,7 +62,7 @@ class RecoveredPairTest {
   @Test
   void aCommandThatStopsTheSurvivorCanBeSkipped() throws IOException {
     hosts.plus(1, "main", 5);
-    var unused = hosts.node(2, "main").propose(Total.THROW);
+    var _ = hosts.node(2, "main").propose(Total.THROW);
     failureOf(1);
     recover(1);
     start(1);
@@ -84,10 +84,9 @@ class RecoveredPairTest {
   @Test
   void aReplicaServesAlthoughItsStateWasDisputed() throws IOException {
     hosts.plus(1, "main", Total.DOUBLED);
-    hosts.until(
-        () ->
-            hosts.node(1, "main").details().warnings().stream()
-                .anyMatch(it -> it.code().equals(NodeWarning.STATE_DISPUTED)));
+    hosts.until(() ->
+        hosts.node(1, "main").details().warnings().stream()
+            .anyMatch(it -> it.code().equals(NodeWarning.STATE_DISPUTED)));
     hosts.driver.advance(Duration.ofSeconds(5));
 
     assertThat(totalRecoveredFrom(1)).isEqualTo(Total.DOUBLED);

@@ -242,7 +242,7 @@ final class Exchange {
 
   /** Closes the connection, so that the client notices a missing or incomplete answer. */
   void abort() {
-    var unused = end();
+    var _ = end();
     release();
     HttpConnection.abort(connection.channel());
   }

@@ -121,7 +121,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   static void abort(Channel channel) {
     ChannelHandlerContext first = channel.pipeline().firstContext();
     if (first != null && channel.isOpen()) {
-      var unused = first.close();
+      var _ = first.close();
     }
   }
 
@@ -150,7 +150,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         context.fireUserEventTriggered(event);
       } else {
         Runnable pass = () -> context.fireUserEventTriggered(event);
-        var unused = tls.handshakeFuture().addListener(done -> context.executor().execute(pass));
+        var _ = tls.handshakeFuture().addListener(done -> context.executor().execute(pass));
       }
     }
   }
@@ -193,7 +193,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         refuse(TOO_LARGE);
       }
     } else if (HttpUtil.is100ContinueExpected(request) && unanswered.isEmpty()) {
-      var unused =
+      var _ =
           channel.writeAndFlush(
               new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
     }
@@ -319,7 +319,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     if (!written.isDone()) {
       waitIn(waiting().reading());
     }
-    var unused = written.addListener(done -> next(done.isSuccess()));
+    var _ = written.addListener(done -> next(done.isSuccess()));
   }
 
   private void next(boolean wasWritten) {
@@ -331,7 +331,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     } else if (!unanswered.isEmpty()) {
       unanswered.element().run();
     } else if (isEnding) {
-      var unused = channel.close();
+      var _ = channel.close();
     } else {
       waitIn(head == null ? waiting().idle() : waiting().slow());
     }

@@ -50,7 +50,7 @@ final class OperationsSettings {
           key -> key.startsWith("status.password"),
           "must have at least " + OperationsOptions.MIN_PASSWORD + " characters");
     }
-    var unused = readPassword(settings); // A mistake stops the start before the node opens its log.
+    var _ = readPassword(settings); // A mistake stops the start before the node opens its log.
     return Optional.of(
         new OperationsOptions(
             listen.get(),

@@ -81,7 +81,7 @@ final class RowRoutes {
     } catch (IllegalArgumentException | IllegalStateException e) {
       answer = CompletableFuture.failedFuture(e);
     }
-    var unused =
+    var _ =
         answer
             .thenApply(it -> exchange.reserve(it.body().length, false) ? it : noted(BUSY, exchange))
             .exceptionally(failure -> noted(failed(failure, audience), exchange))
@@ -100,11 +100,10 @@ final class RowRoutes {
     if (path.matches("/tables/?")) {
       return source
           .tables(exchange::isAbandoned)
-          .thenApply(
-              tables ->
-                  wantsText
-                      ? HttpAnswer.text(RowText.tables(tables))
-                      : HttpAnswer.json(Map.of("tables", tables)));
+          .thenApply(tables ->
+              wantsText
+                  ? HttpAnswer.text(RowText.tables(tables))
+                  : HttpAnswer.json(Map.of("tables", tables)));
     }
     Matcher parts = OF_TABLE.matcher(path);
     if (!parts.matches()) {
@@ -116,21 +115,20 @@ final class RowRoutes {
     RowRequest request = RowParameters.parse(action, parts.group(1), exchange.rawQuery());
     return source
         .read(request, exchange::isAbandoned)
-        .thenApply(
-            page -> {
-              LOG.info(
-                  "shows rows group={} table={} request={} client={}",
-                  source.group(),
-                  page.table(),
-                  action.word(),
-                  exchange.client());
-              exchange.setHeader(SLOT_HEADER, Long.toString(page.slot()));
-              exchange.setHeader("Paxos-Count", Long.toString(page.count()));
-              if (page.next() != null) {
-                exchange.setHeader("Paxos-Next", RowParameters.textOf(page.next()));
-              }
-              return answer(request, page, wantsText);
-            });
+        .thenApply(page -> {
+          LOG.info(
+              "shows rows group={} table={} request={} client={}",
+              source.group(),
+              page.table(),
+              action.word(),
+              exchange.client());
+          exchange.setHeader(SLOT_HEADER, Long.toString(page.slot()));
+          exchange.setHeader("Paxos-Count", Long.toString(page.count()));
+          if (page.next() != null) {
+            exchange.setHeader("Paxos-Next", RowParameters.textOf(page.next()));
+          }
+          return answer(request, page, wantsText);
+        });
   }
 
   private static HttpAnswer answer(RowRequest request, Page page, boolean wantsText) {
@@ -159,22 +157,29 @@ final class RowRoutes {
         failure instanceof CompletionException
             ? Objects.requireNonNullElse(failure.getCause(), failure)
             : failure;
-    if (cause instanceof RejectedException rejected) {
-      // The message of a member that has stopped quotes the exception of the application.
-      String why =
-          audience == Audience.OPERATOR
-              ? cause.getMessage()
-              : "this member cannot read now (" + rejected.code() + ")";
-      return text(503, why + ". 'paxos status' shows the state of this member");
-    } else if (cause instanceof StartingRoutes.TooEarly) {
-      return text(503, StartingRoutes.TOO_EARLY);
-    } else if (cause instanceof IllegalArgumentException) {
-      return text(400, String.valueOf(cause.getMessage()));
-    } else if (cause instanceof IllegalStateException) {
-      return text(409, String.valueOf(cause.getMessage()));
+    switch (cause) {
+      case RejectedException rejected -> {
+        // The message of a member that has stopped quotes the exception of the application.
+        String why =
+            audience == Audience.OPERATOR
+                ? cause.getMessage()
+                : "this member cannot read now (" + rejected.code() + ")";
+        return text(503, why + ". 'paxos status' shows the state of this member");
+      }
+      case StartingRoutes.TooEarly _ -> {
+        return text(503, StartingRoutes.TOO_EARLY);
+      }
+      case IllegalArgumentException _ -> {
+        return text(400, String.valueOf(cause.getMessage()));
+      }
+      case IllegalStateException _ -> {
+        return text(409, String.valueOf(cause.getMessage()));
+      }
+      default -> {
+        return text(
+            500, "the read has failed with " + cause.getClass().getName() + "; ask another member");
+      }
     }
-    return text(
-        500, "the read has failed with " + cause.getClass().getName() + "; ask another member");
   }
 
   private static HttpAnswer text(int code, String sentence) {

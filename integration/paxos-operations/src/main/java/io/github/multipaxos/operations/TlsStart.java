@@ -35,7 +35,7 @@ final class TlsStart extends ChannelInboundHandlerAdapter {
     held.add((ByteBuf) bytes);
     if (held.size() == 1) {
       InetSocketAddress client = (InetSocketAddress) context.channel().remoteAddress();
-      var unused =
+      var _ =
           CompletableFuture.supplyAsync(() -> engine(client), threads)
               .whenCompleteAsync((engine, failure) -> begin(context, engine), context.executor());
     }

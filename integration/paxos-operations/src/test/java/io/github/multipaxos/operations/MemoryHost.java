@@ -90,7 +90,7 @@ public final class MemoryHost implements HostView, AutoCloseable {
   /** Stops a group by a failure. */
   public void fail(String name) {
     PaxosNode<Long, Long> node = group(name);
-    var unused = node.propose(-1L);
+    var _ = node.propose(-1L);
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(5))

@@ -101,22 +101,24 @@ class ExitCodeIT {
   @Tag("full")
   @Test
   void isLeftToAContainerThatHasStartedTheApplication() throws Exception {
-    String container =
-        """
-        class Container {
-          public static void main(String[] arguments) throws Exception {
-            var start = Class.forName("%s").getDeclaredMethod("start", String[].class);
-            start.setAccessible(true);
-            var context = (org.springframework.context.ConfigurableApplicationContext)
-                start.invoke(null, (Object) arguments);
-            while (context.isActive()) {
-              Thread.sleep(10);
-            }
-          }
-        }
-        """;
+
     main =
-        Files.writeString(directory.resolve("Container.java"), container.formatted(main))
+        Files.writeString(
+                directory.resolve("Container.java"),
+                """
+                class Container {
+                  public static void main(String[] arguments) throws Exception {
+                    var start = Class.forName("%s").getDeclaredMethod("start", String[].class);
+                    start.setAccessible(true);
+                    var context = (org.springframework.context.ConfigurableApplicationContext)
+                        start.invoke(null, (Object) arguments);
+                    while (context.isActive()) {
+                      Thread.sleep(10);
+                    }
+                  }
+                }
+                """
+                    .formatted(main))
             .toString();
 
     assertThat(run("fleet", "plain", Script.FAIL)).as(output()).isZero();
@@ -189,7 +191,7 @@ class ExitCodeIT {
         fail(context.getBean(PaxosNode.class));
         host.awaitStop();
         Thread.sleep(500); // lets the starter see that the host still runs
-        var unused =
+        var _ =
             host.groups()
                 .get("coordination")
                 .read(
@@ -209,7 +211,7 @@ class ExitCodeIT {
     }
 
     private static void fail(PaxosNode<String, ?> node) {
-      var unused = node.propose("word", Duration.ofMinutes(1));
+      var _ = node.propose("word", Duration.ofMinutes(1));
     }
 
     @Bean

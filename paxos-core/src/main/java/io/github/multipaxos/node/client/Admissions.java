@@ -73,6 +73,7 @@ public final class Admissions {
     return commands;
   }
 
+  @SuppressWarnings("ReferenceEquality") // LOCAL is a singleton.
   Admission reads(Consistency consistency) {
     if (consistency == Consistency.LOCAL) {
       return localReads;

@@ -137,6 +137,7 @@ final class Window {
   }
 
   /** Reports that the protocol is done with an operation, which now waits for the state machine. */
+  @SuppressWarnings("ReferenceEquality") // Only the same operation is the probe.
   synchronized void onDue(PendingOperation<?> operation) {
     if (operation == delay.probe() && probeDueNanos < 0) {
       probeDueNanos = delay.probeAgeNanos(clock.getAsLong());
@@ -168,6 +169,7 @@ final class Window {
   }
 
   /** Frees the place of an operation, unless it is a command that may still be applied. */
+  @SuppressWarnings("ReferenceEquality") // Only the same operation is the probe.
   void onEnd(PendingOperation<?> operation, @Nullable Throwable failure) {
     if (operation == delay.probe()) {
       endProbe(operation, !(failure instanceof PaxosException));
@@ -182,6 +184,7 @@ final class Window {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // Only the same operation is the probe.
   private synchronized void endProbe(PendingOperation<?> operation, boolean isAnswered) {
     if (operation != delay.probe()) {
       return;

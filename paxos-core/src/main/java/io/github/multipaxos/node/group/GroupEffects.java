@@ -153,16 +153,14 @@ final class GroupEffects implements EffectHandler {
 
   @Override
   public void perform(StorageTask task) {
-    if (task instanceof StorageTask.Install install) {
-      applier.install(install.snapshot());
-    } else if (task instanceof StorageTask.Resume resume) {
-      applier.resume(resume.throughSlot());
-    } else if (task instanceof StorageTask.Adopt adopt) { // compacts a witness's log (rule L14)
-      snapshots.adopt(adopt.snapshot(), history, state::slot);
-    } else if (task instanceof StorageTask.Compact compact) {
-      compaction.compact(compact.throughSlot());
-    } else {
-      snapshots.perform(task);
+    switch (task) {
+      case StorageTask.Install install -> applier.install(install.snapshot());
+      case StorageTask.Resume resume -> applier.resume(resume.throughSlot());
+      case StorageTask.Adopt adopt ->
+          // compacts a witness's log (rule L14)
+          snapshots.adopt(adopt.snapshot(), history, state::slot);
+      case StorageTask.Compact compact -> compaction.compact(compact.throughSlot());
+      default -> snapshots.perform(task);
     }
   }
 

@@ -92,7 +92,7 @@ final class HashRequests {
     if (comparedSlot < askedSlot && leader.equals(askedOf) && tick - askedTick < electionTicks) {
       if (core.hashedSlot() >= askedSlot && lastRead.isDone() && reads++ < MAX_READS) {
         lastRead = read.get();
-        var unused = lastRead.thenRun(wake);
+        var _ = lastRead.thenRun(wake);
       }
     } else if (ticks.nanos() - askedNanos >= REST_PER_HASH * hashNanos.getAsLong()) {
       askedOf = leader;

@@ -196,7 +196,7 @@ public final class NodeBuilder<C, R> implements PaxosNode.Builder<C, R> {
   @Override
   public NodeBuilder<C, R> wakeUp(LongSupplier deadlineMillis, C command) {
     // A command that cannot be encoded fails here, and not on the leader when it is due.
-    var unused = codec.encode(required(command, "a command for wakeUp(…)"));
+    var _ = codec.encode(required(command, "a command for wakeUp(…)"));
     wakeUps.add(
         new Attachments.WakeUp<>(
             required(deadlineMillis, "a deadline for wakeUp(…)"), () -> command, this::wakeUpNow));

@@ -85,7 +85,7 @@ final class ApplySlices {
   /** Polls, because the log does not tell the applier when the next decree has been synced. */
   private void retryLater() {
     if (isRetryDue.compareAndSet(false, true)) {
-      var unused = timer.schedule(this::retry, retryMillis, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(this::retry, retryMillis, TimeUnit.MILLISECONDS);
       retryMillis = Math.min(MAX_RETRY_MILLIS, 2 * retryMillis);
     }
   }

@@ -67,7 +67,7 @@ public final class SharedThreads implements AutoCloseable {
     watchdog = newTimer("watch");
     loop = newTimer("protocol");
     long period = Watchdog.PERIOD_NANOS;
-    var unused = watchdog.scheduleWithFixedDelay(this::watch, period, period, TimeUnit.NANOSECONDS);
+    var _ = watchdog.scheduleWithFixedDelay(this::watch, period, period, TimeUnit.NANOSECONDS);
   }
 
   private ScheduledExecutorService newTimer(String threadRole) {

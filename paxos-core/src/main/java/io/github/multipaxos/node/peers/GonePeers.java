@@ -95,6 +95,6 @@ final class GonePeers {
         losses.remove(loss.peer);
       }
     }
-    return credible;
+    return List.copyOf(credible);
   }
 }

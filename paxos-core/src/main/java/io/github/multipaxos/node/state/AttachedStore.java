@@ -88,6 +88,7 @@ public final class AttachedStore {
     return attached;
   }
 
+  @SuppressWarnings("ReferenceEquality") // A wrapper returns another object, and NONE is a marker.
   private void readMark(StateMachine<?, ?> machine) throws IOException {
     isWrapped = machine.innermost() != machine;
     Path home = store.ownDirectory().orElse(null);

@@ -103,12 +103,11 @@ public final class MachineSnapshots {
 
   private static void write(Snapshot snapshot, SnapshotContext context, OutputStream out)
       throws IOException {
-    var unused =
-        context.around(
-            () -> {
-              snapshot.writeTo(out);
-              return snapshot;
-            });
+    var _ =
+        context.around(() -> {
+          snapshot.writeTo(out);
+          return snapshot;
+        });
   }
 
   /** Returns what this release can read. */
@@ -140,6 +139,7 @@ public final class MachineSnapshots {
    *
    * @throws PutOff if the log should stay for another release. Writing may throw it too
    */
+  @SuppressWarnings("ReferenceEquality") // NONE is a marker.
   public Checkpoint capture(Checkpoint library) {
     boolean isMixed = isMixed(library.names());
     SnapshotContext context = SnapshotContext.ofCapture(isMixed);
@@ -239,18 +239,17 @@ public final class MachineSnapshots {
           @Override
           public void close() {} // the node may still look for bytes that were not read
         };
-    var unused =
-        context.around(
-            () -> {
-              try {
-                machine.restore(unclosable);
-              } catch (IOException e) {
-                throw explained(e, written, context);
-              } finally {
-                in.rethrowFailure();
-              }
-              return in;
-            });
+    var _ =
+        context.around(() -> {
+          try {
+            machine.restore(unclosable);
+          } catch (IOException e) {
+            throw explained(e, written, context);
+          } finally {
+            in.rethrowFailure();
+          }
+          return in;
+        });
     deleted.afterRestore(library); // The other checks would advise to discard its rows.
     Set<String> read = StateNames.of(context.parts(), Optional.empty());
     var members = library.names().releases().values();
@@ -343,17 +342,15 @@ public final class MachineSnapshots {
     return gaps.stream()
         .filter(it -> it.kind() == Kind.UNFILLED && it.use().equals(context.missing()))
         .findFirst()
-        .or(
-            () ->
-                gaps.stream()
-                    .filter(it -> it.kind() == Kind.UNREADABLE || it.kind() == Kind.NEW_OPTIONAL)
-                    .min(
-                        Comparator.comparing(
-                            Gap::kind))) // An optional component is the less likely cause.
-        .map(
-            it ->
-                "%s. This release cannot read %s: %s"
-                    .formatted(failure.getMessage(), it.what(), it.repair()))
+        .or(() ->
+            gaps.stream()
+                .filter(it -> it.kind() == Kind.UNREADABLE || it.kind() == Kind.NEW_OPTIONAL)
+                .min(
+                    Comparator.comparing(
+                        Gap::kind))) // An optional component is the less likely cause.
+        .map(it ->
+            "%s. This release cannot read %s: %s"
+                .formatted(failure.getMessage(), it.what(), it.repair()))
         .map(it -> new IOException(it, failure))
         .orElse(failure);
   }

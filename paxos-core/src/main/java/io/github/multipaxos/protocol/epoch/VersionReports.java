@@ -1,6 +1,5 @@
 package io.github.multipaxos.protocol.epoch;
 
-import org.jspecify.annotations.Nullable;
 import io.github.multipaxos.message.Message.Heartbeat;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.Ballot;
@@ -8,6 +7,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the leader which feature level and command version this node supports, as long as either is

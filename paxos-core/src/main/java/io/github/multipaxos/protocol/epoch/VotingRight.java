@@ -74,8 +74,8 @@ public final class VotingRight {
   }
 
   /**
-   * Returns whether this release may yet turn out to be unfit for the stored data. An upgrade to its
-   * versions would prevent the rollback (rules E15 and M11).
+   * Returns whether this release may yet turn out to be unfit for the stored data. An upgrade to
+   * its versions would prevent the rollback (rules E15 and M11).
    */
   public boolean withholdsVersions() {
     return isRestoring || isInFirstReplay;

@@ -77,7 +77,8 @@ public final class Leadership implements ProposerState {
     this.rounds = new ReadRounds(outbox);
     this.lease = new Lease(config.timing().lease(), peers);
     this.transfer = new LeadershipTransfer(config, outbox, ballot, peers);
-    this.change = new MembershipChange(config, outbox, epoch, withholdsVersions, peers, states, tick);
+    this.change =
+        new MembershipChange(config, outbox, epoch, withholdsVersions, peers, states, tick);
     this.members = config.membership().all();
   }
 

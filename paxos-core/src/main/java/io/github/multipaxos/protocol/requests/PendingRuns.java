@@ -102,7 +102,7 @@ final class PendingRuns {
     }
     splitAfter(first - 1);
     splitAfter(last);
-    return new ArrayList<>(byFirst.subMap(first, true, last, true).values());
+    return List.copyOf(byFirst.subMap(first, true, last, true).values());
   }
 
   /** Makes the entry with this sequence number, if there is one, end with it. */

@@ -57,6 +57,6 @@ final class UrgentMarks {
         }
       }
     }
-    return marked;
+    return Collections.unmodifiableSet(marked);
   }
 }

@@ -127,7 +127,7 @@ class StepLoopTest {
     }
 
     await().until(inbox::isEmpty);
-    assertThat(new TreeSet<>(turns.stream().map(Thread::getId).toList())).hasSize(1);
+    assertThat(new TreeSet<>(turns.stream().map(Thread::threadId).toList())).hasSize(1);
   }
 
   @Test

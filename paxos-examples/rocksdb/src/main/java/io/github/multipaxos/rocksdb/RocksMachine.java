@@ -31,16 +31,22 @@ public final class RocksMachine implements StateMachine<Command, Long> {
 
   @Override
   public Long apply(Command command, Moment at) {
-    if (command instanceof Command.Add add) {
-      long sum = count(add.counter()) + add.amount();
-      set(COUNTER + add.counter(), bytesOf(sum));
-      return sum;
-    } else if (command instanceof Command.Put put) {
-      return set(VALUE + put.key(), put.value());
-    } else if (command instanceof Command.Delete delete) {
-      return set(VALUE + delete.key(), null);
+    switch (command) {
+      case Command.Add add -> {
+        long sum = count(add.counter()) + add.amount();
+        set(COUNTER + add.counter(), bytesOf(sum));
+        return sum;
+      }
+      case Command.Put put -> {
+        return set(VALUE + put.key(), put.value());
+      }
+      case Command.Delete delete -> {
+        return set(VALUE + delete.key(), null);
+      }
+      default -> {
+        return generate((Command.Generate) command);
+      }
     }
-    return generate((Command.Generate) command);
   }
 
   /** Returns a counter, which starts at 0. Call it in a query. */

@@ -87,16 +87,14 @@ class TracingTest {
         PaxosClient<Seats.Request, Reply, Change> client) {
       CompletableFuture<Void> chained = new CompletableFuture<>();
       Replica<?, ?, ?> replica = member.getBean(Replica.class);
-      var unused =
-          replica.read(Consistency.LOCAL, state -> chained.join()); // Holds back the replies.
+      var _ = replica.read(Consistency.LOCAL, state -> chained.join()); // Holds back the replies.
       try {
         return client
             .call(new Seats.Hold(7, "Bob", 600))
             .thenCompose(done -> client.call(new Seats.Show()))
-            .thenApply(
-                hall ->
-                    ServerResponse.ok()
-                        .body(Thread.currentThread().getName() + " " + MDC.get("traceId")));
+            .thenApply(hall ->
+                ServerResponse.ok()
+                    .body(Thread.currentThread().getName() + " " + MDC.get("traceId")));
       } finally {
         chained.complete(null);
       }

@@ -60,26 +60,24 @@ final class FileEraser implements LogEraser {
   /** Prepares the next segment first, so that the log never waits for one because of a seal. */
   @Override
   public CompletableFuture<Long> seal() throws IOException {
-    return whileOpen(
-        () -> {
-          allocator.prepareUnused(nextBytes);
-          return appends.seal(nextBytes);
-        });
+    return whileOpen(() -> {
+      allocator.prepareUnused(nextBytes);
+      return appends.seal(nextBytes);
+    });
   }
 
   @Override
   public boolean eraseSealed(long snapshotSlot) throws IOException {
-    return whileOpen(
-        () -> {
-          if (identity.firstSegment() < allocator.firstReusable()) {
-            return false;
-          }
-          LogCompactor.deleteLeftovers(identity.firstSegment(), directory);
-          allocator.deleteSealedReserves();
-          snapshots.eraseBefore(snapshotSlot);
-          directory.force();
-          return true;
-        });
+    return whileOpen(() -> {
+      if (identity.firstSegment() < allocator.firstReusable()) {
+        return false;
+      }
+      LogCompactor.deleteLeftovers(identity.firstSegment(), directory);
+      allocator.deleteSealedReserves();
+      snapshots.eraseBefore(snapshotSlot);
+      directory.force();
+      return true;
+    });
   }
 
   @Override
@@ -90,19 +88,18 @@ final class FileEraser implements LogEraser {
   /** Keeps the directory itself, which shows a host that its volume is mounted (rule F9). */
   @Override
   public void deleteSetAside() throws IOException {
-    var unused =
-        whileOpen(
-            () -> {
-              for (Path earlier : setAside()) {
-                if (Files.isSymbolicLink(earlier)) {
-                  throw new IOException(
-                      earlier + " is a symbolic link; delete what it leads to, and then the link");
-                }
-                FileTrees.delete(earlier);
-                FileTrees.syncNames(Objects.requireNonNull(earlier.getParent()));
-              }
-              return true;
-            });
+    var _ =
+        whileOpen(() -> {
+          for (Path earlier : setAside()) {
+            if (Files.isSymbolicLink(earlier)) {
+              throw new IOException(
+                  earlier + " is a symbolic link; delete what it leads to, and then the link");
+            }
+            FileTrees.delete(earlier);
+            FileTrees.syncNames(Objects.requireNonNull(earlier.getParent()));
+          }
+          return true;
+        });
   }
 
   /** On a host, main also answers for the groups that a recovery has left out, which never run. */
@@ -120,7 +117,7 @@ final class FileEraser implements LogEraser {
             .forEach(found::add);
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private static List<Path> entriesOf(Path parent) throws IOException {

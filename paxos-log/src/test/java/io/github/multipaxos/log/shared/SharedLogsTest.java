@@ -66,11 +66,10 @@ class SharedLogsTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              pools.forEach(SharedPool::check);
-              return future.isDone();
-            });
+        .until(() -> {
+          pools.forEach(SharedPool::check);
+          return future.isDone();
+        });
   }
 
   private static CompletableFuture<Void> append(FileLog log, long slot, int bytes) {
@@ -132,7 +131,7 @@ class SharedLogsTest {
   void stallAboveTheirLimitInsteadOfBlocking() throws IOException {
     FileLog log = hanging(OPTIONS.withUnwrittenBytes(1000));
 
-    var unused = append(log, 1, 600);
+    var _ = append(log, 1, 600);
     assertThat(log.isStalled()).isFalse();
     CompletableFuture<Void> last = append(log, 2, 600);
     assertThat(log.isStalled()).isTrue();

@@ -44,8 +44,8 @@ import java.time.Duration;
  * <h2>Options of the JVM</h2>
  *
  * <p>The JDK warns that Netty loads a native library. On the module path, add {@code
- * --enable-native-access=io.netty.common}, and {@code rocksdbjni} for tables on disk. It also
- * warns that protobuf-java uses {@code sun.misc.Unsafe}. Use protobuf-java 4.36.2 or later, or add {@code
+ * --enable-native-access=io.netty.common}, and {@code rocksdbjni} for tables on disk. It also warns
+ * that protobuf-java uses {@code sun.misc.Unsafe}. Use protobuf-java 4.36.2 or later, or add {@code
  * --sun-misc-unsafe-memory-access=allow}.
  *
  * <p>The library does not change the JVM's cache of host names, because that affects the whole

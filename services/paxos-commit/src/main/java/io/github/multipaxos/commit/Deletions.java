@@ -67,15 +67,14 @@ final class Deletions {
   private void send(Term term, TransactionId id) {
     CompletableFuture<Boolean> deletion = verdicts.delete(id);
     sent.put(id, deletion);
-    var unused =
-        deletion.whenComplete(
-            (existed, failure) -> {
-              if (failure != null) {
-                term.retire();
-              }
-              term.leave();
-              sent.remove(id);
-            });
+    var _ =
+        deletion.whenComplete((existed, failure) -> {
+          if (failure != null) {
+            term.retire();
+          }
+          term.leave();
+          sent.remove(id);
+        });
   }
 
   /** Sends all that are left, and waits for them. */

@@ -35,12 +35,12 @@ final class Heartbeat {
     if (next.equals(key) && !Threads.hasPassed(refreshNanos)) {
       return;
     } else if (key != null && !next.equals(key)) {
-      var unused = config.delete(key); // another server has the address
+      var _ = config.delete(key); // another server has the address
     }
     key = next;
     refreshNanos = Threads.after(REFRESH);
     Sighting now = new Sighting(Sighting.Kind.SCANNED, "-", resource, System.currentTimeMillis());
-    var unused = config.put(next, now.text());
+    var _ = config.put(next, now.text());
   }
 
   synchronized void onFailure() {

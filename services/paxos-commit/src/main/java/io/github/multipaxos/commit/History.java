@@ -47,7 +47,7 @@ final class History {
         return parts.group(1);
       }
       String value = draw() + " " + cluster;
-      var unused = Threads.join(config.compareAndSet(KEY, entry.getVersion(), value));
+      var _ = Threads.join(config.compareAndSet(KEY, entry.getVersion(), value));
     }
     throw new RejectedException(
         ErrorCodes.OVERLOADED,

@@ -18,6 +18,7 @@ final class Proxies {
   private Proxies() {}
 
   /** Returns a proxy that equals only itself. */
+  @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
   static <T> T of(Class<T> type, Handler handler) {
     return type.cast(
         Proxy.newProxyInstance(

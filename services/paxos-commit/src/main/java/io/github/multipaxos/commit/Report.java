@@ -40,12 +40,11 @@ final class Report {
     published = text;
     refreshNanos = Threads.after(REFRESH);
     CompletableFuture<?> write = text.isEmpty() ? config.delete(key) : config.put(key, text);
-    var unused =
-        write.whenCompleteAsync(
-            (done, failure) -> {
-              if (failure != null) {
-                reset();
-              }
-            });
+    var _ =
+        write.whenCompleteAsync((done, failure) -> {
+          if (failure != null) {
+            reset();
+          }
+        });
   }
 }

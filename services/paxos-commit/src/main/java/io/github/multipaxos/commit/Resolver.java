@@ -194,7 +194,7 @@ final class Resolver {
   private synchronized void resign() {
     if (candidacy != null) {
       candidacy.cancel(false);
-      var unused = candidacy.thenAccept(it -> it.ifPresent(Permit::close));
+      var _ = candidacy.thenAccept(it -> it.ifPresent(Permit::close));
       candidacy = null;
     }
   }

@@ -72,11 +72,9 @@ final class Verdicts {
 
   Optional<Versioned<Verdict>> get(TransactionId id) {
     return Threads.join(config.get(OPEN + id))
-        .map(
-            entry ->
-                new Versioned<>(
-                    Verdict.parse(entry.value()).orElseThrow(() -> unreadable(id)),
-                    entry.version()));
+        .map(entry ->
+            new Versioned<>(
+                Verdict.parse(entry.value()).orElseThrow(() -> unreadable(id)), entry.version()));
   }
 
   private static IllegalStateException unreadable(TransactionId id) {
@@ -95,14 +93,11 @@ final class Verdicts {
   Map<TransactionId, Versioned<Verdict>> list() {
     Map<TransactionId, Versioned<Verdict>> all = new LinkedHashMap<>();
     Threads.join(config.list(OPEN))
-        .forEach(
-            (key, entry) ->
-                TransactionId.parse(key.substring(OPEN.length()))
-                    .ifPresent(
-                        id ->
-                            Verdict.parse(entry.value())
-                                .ifPresent(
-                                    it -> all.put(id, new Versioned<>(it, entry.version())))));
+        .forEach((key, entry) ->
+            TransactionId.parse(key.substring(OPEN.length()))
+                .ifPresent(id ->
+                    Verdict.parse(entry.value())
+                        .ifPresent(it -> all.put(id, new Versioned<>(it, entry.version())))));
     return all;
   }
 
@@ -139,10 +134,10 @@ final class Verdicts {
     if (finished.value().isCommit()) {
       keep(id, finished.value());
     }
-    var unused = Threads.join(config.compareAndDelete(OPEN + id, finished.version()));
+    var _ = Threads.join(config.compareAndDelete(OPEN + id, finished.version()));
   }
 
   private void keep(TransactionId id, Verdict verdict) {
-    var unused = Threads.join(config.expiringAfter(KEPT_FOR).put(KEPT + id, verdict.text()));
+    var _ = Threads.join(config.expiringAfter(KEPT_FOR).put(KEPT + id, verdict.text()));
   }
 }

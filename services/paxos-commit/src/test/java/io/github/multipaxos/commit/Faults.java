@@ -173,6 +173,7 @@ final class Faults {
             });
   }
 
+  @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
   private Object wrapSession(Object session) {
     Object[] self = new Object[1];
     self[0] =
@@ -210,22 +211,21 @@ final class Faults {
         };
     CompletableFuture<Object> result = new CompletableFuture<>();
     Thread thread =
-        new Thread(
-            () -> {
-              boolean isSent = false;
-              try {
-                pass(call + ".before");
-                isSent = true;
-                Object reply = Threads.join(sender.get());
-                pass(call + ".after");
-                result.complete(reply);
-              } catch (Exception e) {
-                if (!isSent) {
-                  lost.add(sender);
-                }
-                result.completeExceptionally(e);
-              }
-            });
+        new Thread(() -> {
+          boolean isSent = false;
+          try {
+            pass(call + ".before");
+            isSent = true;
+            Object reply = Threads.join(sender.get());
+            pass(call + ".after");
+            result.complete(reply);
+          } catch (Exception e) {
+            if (!isSent) {
+              lost.add(sender);
+            }
+            result.completeExceptionally(e);
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return result;

@@ -92,7 +92,7 @@ class PostgresTest extends TwoDatabases {
   void aHiddenCommitIsNotCalledARollback(String sql) throws SQLException {
     int row = newRow();
     try (Transaction transaction = coordinator().insert(row, LONG)) {
-      var unused = catchThrowable(() -> Application.execute(transaction, "first", sql));
+      var _ = catchThrowable(() -> Application.execute(transaction, "first", sql));
       assertThatThrownBy(transaction::commit)
           .returns(ErrorCodes.HEURISTIC, it -> ((PaxosException) it).code());
     }

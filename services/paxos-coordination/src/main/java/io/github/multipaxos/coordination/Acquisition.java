@@ -91,13 +91,12 @@ final class Acquisition {
       timer = calls.after(timeout, () -> onTimeout(FIRST_ANSWER.minus(timeout)));
     }
     holdings.add(this);
-    var unused =
-        result.whenComplete(
-            (value, failure) -> {
-              if (value == null || value.isEmpty()) { // also by the caller, who may cancel it
-                calls.serial().execute(this::detach);
-              }
-            });
+    var _ =
+        result.whenComplete((value, failure) -> {
+          if (value == null || value.isEmpty()) { // also by the caller, who may cancel it
+            calls.serial().execute(this::detach);
+          }
+        });
   }
 
   private void onTimeout(Duration untilFirstAnswer) {

@@ -105,7 +105,7 @@ final class Calls {
     CompletableFuture<?> earlier = writesByToken.get(token);
     CompletableFuture<?> all = earlier == null ? write : CompletableFuture.allOf(earlier, write);
     writesByToken.put(token, all);
-    var unused = all.whenCompleteAsync((done, failure) -> writesByToken.remove(token, all), serial);
+    var _ = all.whenCompleteAsync((done, failure) -> writesByToken.remove(token, all), serial);
   }
 
   /** Runs a serial task once the writes so far that need this token have ended. Called in one. */
@@ -114,7 +114,7 @@ final class Calls {
     if (writes == null) {
       task.run();
     } else {
-      var unused = writes.whenComplete((done, failure) -> serial.execute(task));
+      var _ = writes.whenComplete((done, failure) -> serial.execute(task));
     }
   }
 

@@ -73,7 +73,7 @@ public final class FencedLock implements Lock {
       future.get();
     } catch (InterruptedException e) {
       future.cancel(false);
-      var unused = future.thenAccept(late -> late.ifPresent(Permit::close));
+      var _ = future.thenAccept(late -> late.ifPresent(Permit::close));
       throw e;
     } catch (ExecutionException e) {
       // Thrown below.

@@ -129,7 +129,7 @@ public final class Permit implements Grant {
   @Override
   public void close() {
     isClosed = true;
-    var unused = release.get();
+    var _ = release.get();
   }
 
   boolean isLost() {

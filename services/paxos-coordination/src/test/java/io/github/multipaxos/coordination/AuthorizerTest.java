@@ -40,11 +40,10 @@ class AuthorizerTest {
   }
 
   private static Coordination connect(ClientServer server, String user) {
-    return Coordination.connect(
-        it ->
-            it.seeds("127.0.0.1:" + server.port())
-                .password(user, PASSWORD)
-                .options(ClientOptions.defaults().withTimeout(LONG).withTtl(LONG)));
+    return Coordination.connect(it ->
+        it.seeds("127.0.0.1:" + server.port())
+            .password(user, PASSWORD)
+            .options(ClientOptions.defaults().withTimeout(LONG).withTtl(LONG)));
   }
 
   @Test
@@ -62,7 +61,7 @@ class AuthorizerTest {
         Coordination holder = connect(server, "ann");
         Coordination waiter = connect(server, "ann");
         Coordination stranger = connect(server, "bob")) {
-      var unused = waiter.config(Codec.strings()).watch("ann/", (key, value) -> {});
+      var _ = waiter.config(Codec.strings()).watch("ann/", (key, value) -> {});
       await().atMost(LONG).until(() -> server.watches() == 1);
       Permit held = holder.lock("ann/a").acquire(LONG).join().orElseThrow();
       var next = waiter.lock("ann/a").acquire(LONG);

@@ -198,7 +198,7 @@ class FloodedClientTest {
 
   @Test
   void recoversFromAnOutageThatFilledTheQueueOfAKey() {
-    var unused = config.put("k", "v");
+    var _ = config.put("k", "v");
     pass(2000);
     isDown = true;
     twentyASecond(7, () -> config.put("k", "v"));
@@ -241,12 +241,12 @@ class FloodedClientTest {
           onPut = () -> {};
           calls.run();
         };
-    var unused = config.put("first", "v");
+    var _ = config.put("first", "v");
   }
 
   @Test
   void renewsItsSessionAheadOfAFloodThatCapturesNoThread() {
-    var unused = client.reserveIds(1);
+    var _ = client.reserveIds(1);
     pass(1000);
     List<CompletableFuture<?>> calls = new ArrayList<>();
     flood(() -> IntStream.range(0, 1000).forEach(i -> calls.add(client.reserveIds(1))));

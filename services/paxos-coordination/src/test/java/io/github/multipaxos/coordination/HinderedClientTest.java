@@ -120,7 +120,7 @@ class HinderedClientTest {
 
   @AfterEach
   void close() {
-    var unused = client.client().closeAsync(); // first, so that what waits is never sent
+    var _ = client.client().closeAsync(); // first, so that what waits is never sent
     link.gate.complete(true);
     client.close();
     other.close();

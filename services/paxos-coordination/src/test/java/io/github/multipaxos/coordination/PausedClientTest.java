@@ -52,7 +52,7 @@ class PausedClientTest {
 
       CompletableFuture<Void> thaw = freezeTimers();
       try {
-        var unused = holder.reserveIds(1); // the last renewal, so that the waiter expires first
+        var _ = holder.reserveIds(1); // the last renewal, so that the waiter expires first
         awaitWaiting(next, "a", 0);
         assertThat(held.isValid()).isFalse();
       } finally {

@@ -82,7 +82,7 @@ class GroupSettingsTest {
     try (TestHosts hosts = new VirtualHosts(root, 1)) {
       PaxosHost host = hosts.start(1, "", both);
       assertThatThrownBy(() -> hosts.add(1, "ab")).hasMessageContaining("two values");
-      var unused = host.group("a-b");
+      var _ = host.group("a-b");
       hosts.add(1, "ab");
       hosts.add(1, "a-b");
       assertThat(host.directoryOf("ab")).isEqualTo(root.resolve("x"));

@@ -161,7 +161,7 @@ class LostVolumeTest {
     try (TestHosts hosts = new VirtualHosts(root, 1).found("main")) {
       hosts.start(2, "main");
       hosts.change(1, to -> to.add(2, hosts.address(2)));
-      var unused = hosts.node(1, "main").propose(Total.THROW);
+      var _ = hosts.node(1, "main").propose(Total.THROW);
       hosts.until(() -> hosts.node(1, "main").details().failure().isPresent());
 
       hosts.add(1, "new");

@@ -116,12 +116,11 @@ class MemberChangeTest {
     try (TestHosts hosts = new VirtualHosts(root, 2).found(SIX)) {
       CompletableFuture<Void> mistaken =
           hosts.host(1).changeMembers(to -> to.replace(2, 3, hosts.address(3)));
-      hosts.until(
-          () ->
-              hosts.host(1).groups().values().stream()
-                      .filter(it -> it.details().members().isChanging())
-                      .count()
-                  == 4);
+      hosts.until(() ->
+          hosts.host(1).groups().values().stream()
+                  .filter(it -> it.details().members().isChanging())
+                  .count()
+              == 4);
       hosts.start(4, SIX);
 
       hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
@@ -138,7 +137,7 @@ class MemberChangeTest {
     try (TestHosts hosts = new VirtualHosts(root, 1).found("main a late")) {
       hosts.plus(1, "late", 3);
       hosts.start(2, "main a");
-      var unused = hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2)));
+      var _ = hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2)));
       hosts.until(() -> hosts.voters(2, "a").equals(List.of(1, 2)));
 
       hosts.start(2, "late main a");
@@ -174,7 +173,7 @@ class MemberChangeTest {
           .join();
       assertThat(hosts.plus(3, "a", 1)).isEqualTo(8);
 
-      var unused = hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4)));
+      var _ = hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4)));
       hosts.until(() -> hosts.host(1).warnings().toString().contains("[a] wait for host 4"));
       hosts.start(4, "main a", generation);
       hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));

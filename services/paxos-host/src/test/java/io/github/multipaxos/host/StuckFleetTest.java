@@ -184,10 +184,9 @@ class StuckFleetTest {
     Path old = fleet.detach(3);
     assertThat(StoredReplica.in(old, false).peers()).isEmpty();
     fleet.startAll();
-    fleet.driver.await(
-        () ->
-            fleet.pods().stream()
-                .allMatch(it -> fleet.node(it, "main").details().connected().containsValue(true)));
+    fleet.driver.await(() ->
+        fleet.pods().stream()
+            .allMatch(it -> fleet.node(it, "main").details().connected().containsValue(true)));
     fleet.driver.await(() -> fleet.node(1, "main").details().awaited().isEmpty());
 
     fleet.attach(3, old);
@@ -283,11 +282,10 @@ class StuckFleetTest {
     withStore(fleet, 1, "main");
     fleet.startPod(2, fleet.groups);
     fleet.startPod(3, fleet.groups);
-    fleet.driver.await(
-        () ->
-            fleet.pods().stream()
-                .noneMatch(
-                    it -> HostedGroup.isWaiting(NodeHandle.of(fleet.node(it, "main")).status())));
+    fleet.driver.await(() ->
+        fleet.pods().stream()
+            .noneMatch(
+                it -> HostedGroup.isWaiting(NodeHandle.of(fleet.node(it, "main")).status())));
     fleet.site.isolated().add(NodeId.of(2));
     fleet.driver.await(() -> fleet.node(1, "main").details().connected().get(NodeId.of(3)));
     fleet.detach(3);
@@ -315,7 +313,7 @@ class StuckFleetTest {
       hosts.until(() -> hosts.voters(1, "a").equals(List.of(1, 2, 10_003)));
       hosts.start(4, "main");
       withStore(hosts, 4, "a");
-      var unused = hosts.host(1).changeMembers(to -> to.add(4, hosts.address(4)));
+      var _ = hosts.host(1).changeMembers(to -> to.add(4, hosts.address(4)));
       hosts.until(() -> hosts.host(4).warnings().toString().contains("restart this host"));
       hosts.start(4, "main");
       PaxosNode<Long, Long> node = withStore(hosts, 4, "a");
@@ -361,12 +359,11 @@ class StuckFleetTest {
   void closesAlthoughAListenerOfAWaitingNodeClosesTheHost() throws Exception {
     PaxosHost host = lonely();
     mainOf(host)
-        .addListener(
-            event -> {
-              if (event instanceof NodeEvent.Stopped) {
-                host.close();
-              }
-            });
+        .addListener(event -> {
+          if (event instanceof NodeEvent.Stopped) {
+            host.close();
+          }
+        });
     CompletableFuture.runAsync(host::close, task -> new Thread(task).start())
         .get(60, TimeUnit.SECONDS);
   }

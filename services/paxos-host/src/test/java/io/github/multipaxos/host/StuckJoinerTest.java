@@ -36,7 +36,7 @@ class StuckJoinerTest {
   private static final int STATE_BYTES = 1_200_000;
   private static final long SMALL_VOLUME = 700_000;
 
-  private enum Trouble {
+  enum Trouble {
     SMALL_VOLUME("cannot store the snapshot"),
     FULL_IN_THE_SNAPSHOT("cannot store the snapshot"),
     FULL_IN_THE_LOG("cannot store its log");

@@ -116,7 +116,7 @@ class VirtualHosts extends TestHosts implements HostClock {
   PaxosNode<Long, Long> add(int id, String group) throws IOException {
     PaxosNode<Long, Long> node = super.add(id, group);
     if (HostedGroup.isEmpty(NodeHandle.of(node).status())) {
-      var unused = node.whenReady().thenRun(permitted::clear);
+      var _ = node.whenReady().thenRun(permitted::clear);
     }
     driver.advance(Duration.ofMillis(1));
     return node;

@@ -71,13 +71,12 @@ final class VirtualPlatform implements Platform {
         .transport(transportOf(network));
     DrivenNode process = hosts.driver.place(node, group, guest, this::fail);
     nodes.add(process);
-    endedByCrash.add(
-        () -> {
-          process.crash();
-          writer.stop();
-          network.kill(options.self().address());
-          files.release();
-        });
+    endedByCrash.add(() -> {
+      process.crash();
+      writer.stop();
+      network.kill(options.self().address());
+      files.release();
+    });
   }
 
   /** The network needs the id of the replica, which the host chooses only during the start. */
@@ -153,12 +152,11 @@ final class VirtualPlatform implements Platform {
   @Override
   public Executor changes() {
     return task ->
-        hosts.driver.execute(
-            () -> {
-              if (!hasCrashed) {
-                task.run();
-              }
-            });
+        hosts.driver.execute(() -> {
+          if (!hasCrashed) {
+            task.run();
+          }
+        });
   }
 
   @Override
@@ -177,7 +175,7 @@ final class VirtualPlatform implements Platform {
           if (other == null || other.isOver || other.answerer == null) {
             result.completeExceptionally(new IOException("not reachable"));
           } else if (!hosts.site.isCut(self, host.id())) {
-            var unused =
+            var _ =
                 other
                     .answerer
                     .apply(self.value(), question)

@@ -88,13 +88,12 @@ class BoundedCallsTest {
   @ValueSource(booleans = {true, false})
   void aWrappedLinkageErrorIsUndoneOnlyInsideAnException(boolean isInException) {
     Scripted machine =
-        new Scripted(
-            (it, step, at) -> {
-              if (isInException) {
-                throw new IllegalStateException(new NoClassDefFoundError());
-              }
-              throw new AssertionError(new NoClassDefFoundError());
-            });
+        new Scripted((it, step, at) -> {
+          if (isInException) {
+            throw new IllegalStateException(new NoClassDefFoundError());
+          }
+          throw new AssertionError(new NoClassDefFoundError());
+        });
     var served = new ServedMachine<>(machine, MachineTypes.of(machine));
 
     if (isInException) {
@@ -281,7 +280,7 @@ class BoundedCallsTest {
         assertThat(inside.join()).isCompletedExceptionally();
         assertThat(secondRun.join().getStackTrace()).as("what the watchdog would walk").hasSize(1);
         long chosen = cluster.node(1).details().appliedSlot() + 1;
-        var unused = cluster.replica(1).propose(new byte[1]);
+        var _ = cluster.replica(1).propose(new byte[1]);
         Awaitility.await()
             .atMost(Duration.ofMinutes(1))
             .until(() -> cluster.node(1).details().chosenSlot() > chosen);
@@ -335,7 +334,7 @@ class BoundedCallsTest {
     try (var cluster = new ScriptedCluster(1, script)) {
       cluster.process(1).onFailure(why -> {});
       cluster.open(1000);
-      var unused = List.of(cluster.propose("set"), cluster.propose("last"));
+      var _ = List.of(cluster.propose("set"), cluster.propose("last"));
       cluster.rest(3);
       String error = cluster.node(1).details().failure().orElseThrow();
       String name = error.replaceFirst("(?s).*" + beforeName + "(\\d+-\\w+-\\d+).*", "$1");

@@ -143,7 +143,7 @@ class DeletedCodeTest {
       }
 
       cluster.start(2, Deleted::new);
-      var unused = cluster.node(1).changeMembers(to -> to.add(2, "memory:2"));
+      var _ = cluster.node(1).changeMembers(to -> to.add(2, "memory:2"));
       cluster.rest();
 
       assertThat(cluster.failure(2).orElseThrow()).contains("lacks " + MIGRATION);
@@ -405,9 +405,8 @@ class DeletedCodeTest {
     try (var replica = develop(new Migrating(), "data")) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () ->
-                  ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
+          .until(() ->
+              ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
     }
 
     try (var replica = develop(new Deleted(), "data");
@@ -447,14 +446,13 @@ class DeletedCodeTest {
   private static Replica<?, Long, Integer> startRestored(JobReleases.Jobs<?> machine, Path data)
       throws IOException {
     return Replica.builder(machine)
-        .node(
-            it ->
-                ClusterFixture.alone(it)
-                    .cluster("restored")
-                    .self(2)
-                    .members("2=127.0.0.1:7001")
-                    .log(FileLog.in(data))
-                    .existing())
+        .node(it ->
+            ClusterFixture.alone(it)
+                .cluster("restored")
+                .self(2)
+                .members("2=127.0.0.1:7001")
+                .log(FileLog.in(data))
+                .existing())
         .start();
   }
 
@@ -466,9 +464,8 @@ class DeletedCodeTest {
     try (var replica = develop(new Migrating(), "data")) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () ->
-                  ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
+          .until(() ->
+              ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
     }
     Path data = root.resolve("data");
 

@@ -74,7 +74,7 @@ class EndedSessionsTest {
 
   private static SessionId openAndClose(DrivenReplicas cluster) {
     SessionId session = open(cluster);
-    var unused = send(cluster, new SessionCommand.Close<>(session));
+    var _ = send(cluster, new SessionCommand.Close<>(session));
     return session;
   }
 
@@ -139,7 +139,7 @@ class EndedSessionsTest {
   void onlyASessionThatEndsAtLevel15GetsARetry() {
     try (var cluster = DrivenReplicas.atLevel(14, 3, () -> new Desk(1))) {
       cluster.propose(1, "full");
-      var unused = openAndClose(cluster);
+      var _ = openAndClose(cluster);
       cluster.driver.serveAt(Levels.upTo(Versions.NEWEST_LEVEL));
       restartFromSnapshots(cluster, 1);
       cluster.node(1).changeMembers(MembershipEdit::upgrade).join();

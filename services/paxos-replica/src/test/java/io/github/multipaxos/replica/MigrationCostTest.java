@@ -174,7 +174,7 @@ class MigrationCostTest {
   }
 
   private void migrateOn(DrivenReplicas cluster, int id) {
-    var unused = cluster.node(id).whileLeading(migrator(id));
+    var _ = cluster.node(id).whileLeading(migrator(id));
   }
 
   private boolean hasFinished(int id) {
@@ -302,13 +302,12 @@ class MigrationCostTest {
   void rowsThatGrowAfterTheTrialAreKeptInPartsWithTheSameEffect(int rows) {
     List<Long> keptRows = new ArrayList<>();
     var cluster =
-        startWithSmallHeaps(
-            (it, id) -> {
-              it.touch(id);
-              if (it.equals(machine(1)) && it.state().mails.get(id).length() > LARGE) {
-                keptRows.add(migrator(1).watch().progress().get(0).rowsDone());
-              }
-            });
+        startWithSmallHeaps((it, id) -> {
+          it.touch(id);
+          if (it.equals(machine(1)) && it.state().mails.get(id).length() > LARGE) {
+            keptRows.add(migrator(1).watch().progress().get(0).rowsDone());
+          }
+        });
     var tried = migrator(1).tryStep(new MigrationStep(NAME, 2, rows), StepTrial.UNTIMED).join();
     cluster.propose(1, new Fill(0, 40, LARGE));
 
@@ -324,15 +323,14 @@ class MigrationCostTest {
   void theSecondRunOfAStepGoesOnAfterTheRowsThatWereKept() {
     List<Mails> overflowed = new ArrayList<>();
     var cluster =
-        startWithSmallHeaps(
-            (it, id) -> {
-              it.touch(id);
-              it.announce("moved " + id + ".");
-              if (id == 10 && !overflowed.contains(it)) {
-                overflowed.add(it);
-                throw new StackOverflowError();
-              }
-            });
+        startWithSmallHeaps((it, id) -> {
+          it.touch(id);
+          it.announce("moved " + id + ".");
+          if (id == 10 && !overflowed.contains(it)) {
+            overflowed.add(it);
+            throw new StackOverflowError();
+          }
+        });
     cluster.propose(1, new Fill(0, 20, LARGE));
     long slot = cluster.node(1).details().appliedSlot();
     FeedReader<Object> events = machine(1).feed().reader("", slot, () -> {});
@@ -360,7 +358,7 @@ class MigrationCostTest {
     migrator(3).migrations().useHeap(16 << 20);
     cluster.process(3).stopOnErrors();
 
-    var unused = cluster.replica(1).propose(new MigrationStep(NAME, 2, 15));
+    var _ = cluster.replica(1).propose(new MigrationStep(NAME, 2, 15));
     cluster.rest();
 
     assertThat(cluster.failed()).containsExactly(3);
@@ -405,15 +403,14 @@ class MigrationCostTest {
   }
 
   private void callForEver(DrivenReplicas cluster) {
-    var unused =
+    var _ =
         cluster
             .replica(1)
             .propose(new Work(MILLISECOND / 2))
-            .thenRun(
-                () -> {
-                  answers++;
-                  cluster.driver.execute(() -> callForEver(cluster));
-                });
+            .thenRun(() -> {
+              answers++;
+              cluster.driver.execute(() -> callForEver(cluster));
+            });
   }
 
   private long answersWithin(DrivenReplicas cluster, Duration time) {
@@ -432,8 +429,7 @@ class MigrationCostTest {
       callForEver(cluster);
     }
     double alone = answersWithin(cluster, time);
-    var unused =
-        cluster.node(1).whileLeading(isTried ? migrator(1) : new Untried(cluster, rowNanos));
+    var _ = cluster.node(1).whileLeading(isTried ? migrator(1) : new Untried(cluster, rowNanos));
     cluster.driver.await("a step", () -> !migrator(1).migrations().begun().isEmpty());
     double share = answersWithin(cluster, time) / alone;
     assertThat(hasFinished(1)).isFalse();

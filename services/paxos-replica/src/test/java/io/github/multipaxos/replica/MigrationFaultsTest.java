@@ -124,7 +124,7 @@ class MigrationFaultsTest {
   /** One start in four gives the member a limit that its tables have reached. */
   private static void crashDuringAStep(DrivenReplicas cluster, int id, Random random) {
     int origin = 1 + random.nextInt(3);
-    var unused = cluster.replica(origin).propose(stepOf(cluster, origin, random));
+    var _ = cluster.replica(origin).propose(stepOf(cluster, origin, random));
     cluster.driver.advance(Duration.ofNanos(random.nextInt(3) * 500_000L));
     cluster.start(
         id,
@@ -195,7 +195,7 @@ class MigrationFaultsTest {
       cluster.assertQuietFor(40, () -> stall(cluster, 2));
       migrateOnce(cluster, 1);
       cluster.assertQuietFor(30, () -> stall(cluster, 2));
-      var unused = cluster.node(1).transferLeadership(NodeId.of(2));
+      var _ = cluster.node(1).transferLeadership(NodeId.of(2));
       cluster.assertQuietFor(25, () -> stall(cluster, 2));
 
       cluster.rest();
@@ -210,7 +210,7 @@ class MigrationFaultsTest {
       cluster.rest();
       cluster.propose(1, new Fill(JOBS));
       cluster.process(1).holdStateMachine(true);
-      var unused = cluster.node(1).changeMembers(MembershipEdit::upgrade);
+      var _ = cluster.node(1).changeMembers(MembershipEdit::upgrade);
       cluster.assertQuietFor(55, () -> stall(cluster, 1));
 
       cluster.rest();
@@ -234,7 +234,7 @@ class MigrationFaultsTest {
               it -> false);
       Supplier<String> warning = () -> task.warning().map(NodeWarning::message).orElse("");
       cluster.assertQuietFor(secondsWithoutTask, warning);
-      var unused = cluster.node(1).whileLeading(task);
+      var _ = cluster.node(1).whileLeading(task);
       cluster.assertQuietFor(55 - secondsWithoutTask, warning);
 
       cluster.rest();
@@ -368,7 +368,7 @@ class MigrationFaultsTest {
   @Test
   void pausesAfterASkippedStepUntilTheNextCommandVersion() {
     try (var cluster = filled(Fatal::new)) {
-      var unused = cluster.replica(1).propose(new MigrationStep(FIRST, 3, 7));
+      var _ = cluster.replica(1).propose(new MigrationStep(FIRST, 3, 7));
       cluster.rest();
       String failure = cluster.failure(1).orElseThrow();
       assertThat(failure).contains("a step of 7 rows of the migration of 'jobs'");

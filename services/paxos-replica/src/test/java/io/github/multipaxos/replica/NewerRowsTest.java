@@ -102,6 +102,7 @@ class NewerRowsTest {
     assertThat(notes()).isEmpty();
   }
 
+  @SuppressWarnings("ReferenceEquality") // The identity is the subject.
   static Stream<Consumer<State>> earlyWrites() {
     return Stream.of(
         it -> it.prices.put("tea", 250L),
@@ -187,12 +188,11 @@ class NewerRowsTest {
 
   @Test
   void aPartThatIsUndoneLeavesNoNote() {
-    run(
-        it -> {
-          Store<State>.Savepoint before = store.savepoint();
-          it.prices.put("rice", 250L);
-          before.rollBack();
-        });
+    run(it -> {
+      Store<State>.Savepoint before = store.savepoint();
+      it.prices.put("rice", 250L);
+      before.rollBack();
+    });
 
     assertThat(notes()).isEmpty();
   }

@@ -110,9 +110,8 @@ class OutboxTest {
       Map<Long, Integer> seen = new TreeMap<>();
       long highest = 0;
       for (var batch : batches) {
-        batch.forEach(
-            (key, row) ->
-                assertThat(seen.computeIfAbsent(key, any -> row)).as("key %d", key).isEqualTo(row));
+        batch.forEach((key, row) ->
+            assertThat(seen.computeIfAbsent(key, any -> row)).as("key %d", key).isEqualTo(row));
         stored.addAll(batch.tailMap(highest, false).values());
         highest = Math.max(highest, batch.lastKey());
       }
@@ -203,7 +202,7 @@ class OutboxTest {
             }
           };
       driven.propose(1, new Add(0, 3));
-      var unused = driven.<State>replica(1).deliver(State::mails, Sent::new, consumer);
+      var _ = driven.<State>replica(1).deliver(State::mails, Sent::new, consumer);
       driven.rest();
       assertThat(warningsAboutMails(driven))
           .singleElement()
@@ -249,7 +248,7 @@ class OutboxTest {
               first.complete(warnings.get());
             },
             100);
-    var unused = outboxes.start(outbox, replica(1).node());
+    var _ = outboxes.start(outbox, replica(1).node());
     assertThat(warnings.get()).isEmpty();
 
     seconds.set(2);
@@ -424,7 +423,7 @@ class OutboxTest {
       driven.node(1).snapshot().join();
       driven.start(1, () -> new Office(true, NEVER));
       driven.process(1).holdStateMachine(true);
-      var unused = driven.<State>replica(1).deliver(State::mails, Sent::new, receiver);
+      var _ = driven.<State>replica(1).deliver(State::mails, Sent::new, receiver);
 
       assertWarnsAfterAMinute(driven, "none has been delivered for a minute");
 
@@ -441,7 +440,7 @@ class OutboxTest {
       driven.propose(1, new Add(0, 3));
       driven.start(1, () -> new Office(true, NEVER));
       driven.process(1).holdStateMachine(true);
-      var unused = driven.<State>replica(1).deliver(State::mails, Sent::new, receiver);
+      var _ = driven.<State>replica(1).deliver(State::mails, Sent::new, receiver);
 
       assertWarnsAfterAMinute(driven, "none has been delivered for a minute");
 
@@ -458,7 +457,7 @@ class OutboxTest {
       driven.rest();
       List.of(2, 3).forEach(id -> driven.process(id).holdStateMachine(true));
       driven.propose(1, new Add(0, 3));
-      var unused = driven.<State>replica(1).deliver(State::mails, Sent::new, receiver);
+      var _ = driven.<State>replica(1).deliver(State::mails, Sent::new, receiver);
 
       assertWarnsAfterAMinute(driven, "keeps 3 rows, because no majority");
 
@@ -475,7 +474,7 @@ class OutboxTest {
       driven.rest();
       List.of(3, 4, 5).forEach(id -> driven.process(id).holdStateMachine(true));
       driven.propose(1, new Add(0, 3));
-      var unused = driven.<State>replica(2).deliver(State::mails, Sent::new, receiver);
+      var _ = driven.<State>replica(2).deliver(State::mails, Sent::new, receiver);
       Supplier<String> ofSecond =
           () -> String.join("\n", driven.warnings(2, NodeWarning.DELIVERY_FAILED));
       driven.assertQuietFor(70, ofSecond);
@@ -665,11 +664,10 @@ class OutboxTest {
                   receiver.deliver(batch, grant);
                 }));
 
-    cluster.restUntil(
-        () ->
-            warningsOfMails()
-                .toString()
-                .contains("keeps 2 rows, because its consumer, at the key " + stuck));
+    cluster.restUntil(() ->
+        warningsOfMails()
+            .toString()
+            .contains("keeps 2 rows, because its consumer, at the key " + stuck));
 
     assertThat(receiver.batches)
         .singleElement()
@@ -686,13 +684,11 @@ class OutboxTest {
     cluster.caughtUp(1);
     cluster.own(replica(1).deliver(State::mails, receiver));
 
-    cluster.restUntil(
-        () ->
-            warningsOfMails()
-                .toString()
-                .contains(
-                    "removes its delivered rows fails with a "
-                        + RejectedException.class.getName()));
+    cluster.restUntil(() ->
+        warningsOfMails()
+            .toString()
+            .contains(
+                "removes its delivered rows fails with a " + RejectedException.class.getName()));
     restart(3, new Office(true, NEVER));
     awaitEmpty(1);
 
@@ -750,7 +746,7 @@ class OutboxTest {
   }
 
   private void deliver(int id, Delivery<Integer> consumer) {
-    Registration unused = replica(id).deliver(State::mails, Sent::new, consumer);
+    Registration _ = replica(id).deliver(State::mails, Sent::new, consumer);
   }
 
   /** Delivers on member 1, and returns what waits for a whole turn of that delivery. */
@@ -761,7 +757,7 @@ class OutboxTest {
           looks.incrementAndGet();
           return state.mails();
         };
-    Registration unused = replica(1).deliver(counting, Sent::new, receiver);
+    Registration _ = replica(1).deliver(counting, Sent::new, receiver);
     return () -> {
       looks.set(0);
       await().until(() -> looks.get() >= 3 || !cluster.failures().isEmpty());
@@ -781,10 +777,9 @@ class OutboxTest {
 
   private void awaitEmpty(int id) {
     var caughtUp = replica(id).read(it -> true);
-    cluster.restUntil(
-        () ->
-            caughtUp.isDone()
-                && replica(id).read(Consistency.LOCAL, it -> it.mails().isEmpty()).join());
+    cluster.restUntil(() ->
+        caughtUp.isDone()
+            && replica(id).read(Consistency.LOCAL, it -> it.mails().isEmpty()).join());
   }
 
   private static List<Integer> numbers(int from, int to) {

@@ -41,7 +41,8 @@ public class RandomChangesTest {
     private final Function<S, Table<Object, Object>> rows;
     private final Index<Object, Object> index;
 
-    @SuppressWarnings("unchecked") // The rows are created by reflection.
+    // The rows are created by reflection, and a machine declares its indexes in its constructor.
+    @SuppressWarnings({"unchecked", "this-escape"})
     protected Filled(Function<S, Table<?, ?>> rows, Index<?, ?> index) {
       this.rows = it -> (Table<Object, Object>) rows.apply(it);
       this.index = (Index<Object, Object>) index;

@@ -64,14 +64,11 @@ class RandomStatesTest {
 
     @SuppressWarnings("unchecked") // every collection here has integers
     void add(Object collection) {
-      if (collection instanceof List) {
-        lists.add((List<Integer>) collection);
-      } else if (collection instanceof Set) {
-        sets.add((Set<Integer>) collection);
-      } else if (collection instanceof Queue) {
-        queues.add((Queue<Integer>) collection);
-      } else {
-        maps.add((Map<Integer, Integer>) collection);
+      switch (collection) {
+        case List<?> _ -> lists.add((List<Integer>) collection);
+        case Set<?> _ -> sets.add((Set<Integer>) collection);
+        case Queue<?> _ -> queues.add((Queue<Integer>) collection);
+        default -> maps.add((Map<Integer, Integer>) collection);
       }
     }
   }
@@ -115,40 +112,46 @@ class RandomStatesTest {
 
   @SuppressWarnings("unchecked") // every collection here has integers
   private static Object around(Object inner, Random random) {
-    if (inner instanceof List) {
-      return oneOf(
-          (List<Integer>) inner,
-          random,
-          List.of(
-              Collections::unmodifiableList,
-              Collections::synchronizedList,
-              it -> Collections.checkedList(it, Integer.class),
-              it -> it.subList(0, it.size() / 2),
-              List::copyOf,
-              ArrayList::new));
-    } else if (inner instanceof Set) {
-      return oneOf(
-          (Set<Integer>) inner,
-          random,
-          List.of(Collections::unmodifiableSet, Collections::synchronizedSet, Set::copyOf));
-    } else if (inner instanceof Queue) {
-      return oneOf(
-          (Queue<Integer>) inner,
-          random,
-          List.of(
-              it -> Collections.checkedQueue(it, Integer.class),
-              it -> it instanceof Deque<Integer> deque ? Collections.asLifoQueue(deque) : it));
+    switch (inner) {
+      case List<?> _ -> {
+        return oneOf(
+            (List<Integer>) inner,
+            random,
+            List.of(
+                Collections::unmodifiableList,
+                Collections::synchronizedList,
+                it -> Collections.checkedList(it, Integer.class),
+                it -> it.subList(0, it.size() / 2),
+                List::copyOf,
+                ArrayList::new));
+      }
+      case Set<?> _ -> {
+        return oneOf(
+            (Set<Integer>) inner,
+            random,
+            List.of(Collections::unmodifiableSet, Collections::synchronizedSet, Set::copyOf));
+      }
+      case Queue<?> _ -> {
+        return oneOf(
+            (Queue<Integer>) inner,
+            random,
+            List.of(
+                it -> Collections.checkedQueue(it, Integer.class),
+                it -> it instanceof Deque<Integer> deque ? Collections.asLifoQueue(deque) : it));
+      }
+      case null, default -> {
+        return oneOf(
+            (Map<Integer, Integer>) inner,
+            random,
+            List.of(
+                Collections::unmodifiableMap,
+                Collections::synchronizedMap,
+                it -> Collections.checkedMap(it, Integer.class, Integer.class),
+                it -> it instanceof TreeMap<Integer, Integer> sorted ? sorted.descendingMap() : it,
+                Map::keySet,
+                Map::copyOf));
+      }
     }
-    return oneOf(
-        (Map<Integer, Integer>) inner,
-        random,
-        List.of(
-            Collections::unmodifiableMap,
-            Collections::synchronizedMap,
-            it -> Collections.checkedMap(it, Integer.class, Integer.class),
-            it -> it instanceof TreeMap<Integer, Integer> sorted ? sorted.descendingMap() : it,
-            Map::keySet,
-            Map::copyOf));
   }
 
   private static <T> Object oneOf(T inner, Random random, List<Function<T, Object>> ways) {
@@ -162,7 +165,7 @@ class RandomStatesTest {
       List<Supplier<Object>> kinds = random.nextInt(3) == 0 ? OTHERS : PLAIN;
       Object inner = kinds.get(random.nextInt(kinds.size())).get();
       for (int elements = random.nextInt(4); elements > 0; elements--) {
-        var unused = use(inner, 0, random.nextInt(100));
+        var _ = use(inner, 0, random.nextInt(100));
       }
       for (int places = random.nextInt(3) == 0 ? 2 : 1; places > 0; places--) {
         Object outer = inner;

@@ -123,7 +123,7 @@ final class RandomValues {
             .atZone(ZoneId.of(oneOf("Europe/Berlin", "Asia/Kathmandu", "Z")));
     String text = oneOf("", "é", "\uD83D\uDE00", "x".repeat(30)) + Long.toString(number, 36);
     Tokens tokens = new Tokens();
-    var unused = tokens.next(new Moment(1 + random.nextInt(99), 1));
+    var _ = tokens.next(new Moment(1 + random.nextInt(99), 1));
     return Stream.of(
         number,
         (int) number,
@@ -179,10 +179,8 @@ final class RandomValues {
     }
     List<Object> fitting =
         forms(arguments[0], elements, entries).stream()
-            .filter(
-                it ->
-                    raw.isInstance(it)
-                        && (raw == Set.class || raw == Map.class || hasNoComparator(it)))
+            .filter(it ->
+                raw.isInstance(it) && (raw == Set.class || raw == Map.class || hasNoComparator(it)))
             .toList();
     return oneOf(fitting.toArray());
   }
@@ -243,31 +241,33 @@ final class RandomValues {
         expected.getClass() == HashMap.class
             || expected.getClass() == HashSet.class
             || expected.getClass().getName().matches(".*ImmutableCollections.(Set|Map).*");
-    if (expected instanceof Map<?, ?> map) {
-      Map<?, ?> other = (Map<?, ?>) actual;
-      assertAlike(
-          partsOf(map.keySet(), isHashed), partsOf(other.keySet(), isHashed), path + " keys");
-      map.forEach((key, value) -> assertAlike(value, other.get(key), path + " value"));
-    } else if (expected instanceof Collection<?> all) {
-      assertAlike(partsOf(all, isHashed), partsOf((Collection<?>) actual, isHashed), path);
-    } else if (expected instanceof Optional<?> optional) {
-      assertAlike(optional.stream().toArray(), ((Optional<?>) actual).stream().toArray(), path);
-    } else if (expected instanceof Object[] all) {
-      assertThat((Object[]) actual).as(path).hasSameSizeAs(all);
-      for (int i = 0; i < all.length; i++) {
-        assertAlike(all[i], ((Object[]) actual)[i], path + "[" + i + "]");
+    switch (expected) {
+      case Map<?, ?> map -> {
+        Map<?, ?> other = (Map<?, ?>) actual;
+        assertAlike(
+            partsOf(map.keySet(), isHashed), partsOf(other.keySet(), isHashed), path + " keys");
+        map.forEach((key, value) -> assertAlike(value, other.get(key), path + " value"));
       }
-    } else if (expected instanceof Record) {
-      assertThat(actual).as(path).hasSameClassAs(expected);
-      for (RecordComponent each : expected.getClass().getRecordComponents()) {
-        assertAlike(valueOf(each, expected), valueOf(each, actual), path + "." + each.getName());
+      case Collection<?> all ->
+          assertAlike(partsOf(all, isHashed), partsOf((Collection<?>) actual, isHashed), path);
+      case Optional<?> optional ->
+          assertAlike(optional.stream().toArray(), ((Optional<?>) actual).stream().toArray(), path);
+      case Object[] all -> {
+        assertThat((Object[]) actual).as(path).hasSameSizeAs(all);
+        for (int i = 0; i < all.length; i++) {
+          assertAlike(all[i], ((Object[]) actual)[i], path + "[" + i + "]");
+        }
       }
-    } else if (expected instanceof Timers<?> timers) {
-      assertAlike(timers.deadlinesMillis(), ((Timers<?>) actual).deadlinesMillis(), path);
-    } else if (expected instanceof Tokens tokens) {
-      assertThat(((Tokens) actual).last()).as(path).isEqualTo(tokens.last());
-    } else {
-      assertThat(actual).as(path).isEqualTo(expected);
+      case Record _ -> {
+        assertThat(actual).as(path).hasSameClassAs(expected);
+        for (RecordComponent each : expected.getClass().getRecordComponents()) {
+          assertAlike(valueOf(each, expected), valueOf(each, actual), path + "." + each.getName());
+        }
+      }
+      case Timers<?> timers ->
+          assertAlike(timers.deadlinesMillis(), ((Timers<?>) actual).deadlinesMillis(), path);
+      case Tokens tokens -> assertThat(((Tokens) actual).last()).as(path).isEqualTo(tokens.last());
+      default -> assertThat(actual).as(path).isEqualTo(expected);
     }
   }
 

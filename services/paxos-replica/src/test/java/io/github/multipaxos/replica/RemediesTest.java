@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("SameNameButDifferent") // the releases of an application have the same names
 class RemediesTest {
 
-  private interface HasUsers {
+  interface HasUsers {
     Table<String, Long> users();
   }
 

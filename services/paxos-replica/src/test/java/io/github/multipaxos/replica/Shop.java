@@ -34,23 +34,24 @@ class Shop extends RecordMachine<Shop.State, Shop.Command, Shop.Reply<Set<String
   public Reply<Set<String>> apply(Command command, Moment at) {
     Map<String, Integer> stock = state().stock();
     int count = 0;
-    if (command instanceof Deliver it) {
-      count = stock.merge(it.item(), it.count(), Integer::sum);
-    } else if (command instanceof Fill it) {
-      for (int i = 0; i < it.items(); i++) {
-        stock.put("item " + i, i);
+    switch (command) {
+      case Deliver it -> count = stock.merge(it.item(), it.count(), Integer::sum);
+      case Fill it -> {
+        for (int i = 0; i < it.items(); i++) {
+          stock.put("item " + i, i);
+        }
+        return new Reply<>(stock.size(), null);
       }
-      return new Reply<>(stock.size(), null);
-    } else if (command instanceof Sell it) {
-      if (stock.getOrDefault(it.item(), 0) == 0) {
-        throw new RefusedException(it.item() + " is sold out").withCode("SOLD_OUT");
+      case Sell it -> {
+        if (stock.getOrDefault(it.item(), 0) == 0) {
+          throw new RefusedException(it.item() + " is sold out").withCode("SOLD_OUT");
+        }
+        state().sold().add(it.item());
+        count = stock.merge(it.item(), -1, Integer::sum);
       }
-      state().sold().add(it.item());
-      count = stock.merge(it.item(), -1, Integer::sum);
-    } else if (command instanceof Tag it) {
-      state().tags().computeIfAbsent(it.item(), any -> new HashSet<>()).add(it.tag());
-    } else {
-      throw new ArithmeticException("a bug");
+      case Tag it ->
+          state().tags().computeIfAbsent(it.item(), any -> new HashSet<>()).add(it.tag());
+      default -> throw new ArithmeticException("a bug");
     }
     return new Reply<>(count, stock.size() < 100 ? stock.keySet() : null);
   }

@@ -149,7 +149,7 @@ class SlowRemoteQueryTest {
     var report = report(start(1, 1), 0);
     memberOfSlowQuery();
 
-    var unused = cluster.replica(1).propose(new Put("fatal"));
+    var _ = cluster.replica(1).propose(new Put("fatal"));
 
     assertNotRepeated(report, "it has run for");
   }

@@ -32,7 +32,7 @@ class TableLossTest {
 
   private static final Index<String, String> MAIL = Index.of("mail", String.class, it -> it);
 
-  private interface HasUsers {
+  interface HasUsers {
     Table<String, String> users();
   }
 

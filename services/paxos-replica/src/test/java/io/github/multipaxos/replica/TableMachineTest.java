@@ -133,7 +133,7 @@ class TableMachineTest {
 
   private static void assertFound(Supplier<TableMachine<Numbers, String, Long>> machines) {
     var cluster = TestCluster.start(machines);
-    var unused = cluster.propose("").exceptionally(failure -> 0L).join();
+    var _ = cluster.propose("").exceptionally(failure -> 0L).join();
 
     assertThatThrownBy(cluster.propose("key")::join).hasMessageContaining("Numbers.all[");
     assertThatThrownBy(cluster::close).hasMessageContaining("replicas differ after");

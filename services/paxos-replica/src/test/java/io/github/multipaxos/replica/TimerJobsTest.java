@@ -50,7 +50,7 @@ class TimerJobsTest {
     private void step(String name, Moment at) {
       Job job = state().jobs().remove(name);
       if (job.cheap > 0) {
-        var unused = apply(new Job(name, job.cheap - 1, job.costly, job.cost), at);
+        var _ = apply(new Job(name, job.cheap - 1, job.costly, job.cost), at);
         return;
       }
       onCostlyStep.accept(at.slot());
@@ -61,7 +61,7 @@ class TimerJobsTest {
         case EVENT -> publish("document", document);
         case TIME -> spend.accept(Duration.ofMillis(10).toNanos());
       }
-      var unused = apply(new Job(name, 0, job.costly - 1, job.cost), at);
+      var _ = apply(new Job(name, 0, job.costly - 1, job.cost), at);
     }
 
     @Override

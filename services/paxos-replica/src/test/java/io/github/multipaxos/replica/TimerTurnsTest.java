@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Timers beside commands, whose calls cost virtual time. */
 class TimerTurnsTest {
@@ -51,6 +52,8 @@ class TimerTurnsTest {
 
   record Cancel(long key) implements Order {}
 
+  record CancelBelow(long key) implements Order {}
+
   record Clear() implements Order {}
 
   /** Returns how many timers there are. */
@@ -67,13 +70,14 @@ class TimerTurnsTest {
     private void onDue(long key, Moment at) {
       Plan plan = state().plans().remove(key);
       spend.accept(plan.micros * MICROSECOND);
-      if (plan.then == Then.APPEND) {
-        state().lines().put(plan.left, "x".repeat(20_000));
-      } else if (plan.then == Then.RETRY) {
-        state().lines().put(key, "undone");
-        throw new RefusedException("the outbox is full").withRetryAfter(Duration.ofSeconds(5));
-      } else if (plan.then == Then.THROW) {
-        throw new IllegalStateException("a bug");
+      switch (plan.then) {
+        case Then.APPEND -> state().lines().put(plan.left, "x".repeat(20_000));
+        case Then.RETRY -> {
+          state().lines().put(key, "undone");
+          throw new RefusedException("the outbox is full").withRetryAfter(Duration.ofSeconds(5));
+        }
+        case Then.THROW -> throw new IllegalStateException("a bug");
+        default -> {}
       }
       long due =
           switch (plan.then) {
@@ -97,14 +101,17 @@ class TimerTurnsTest {
     @Override
     public Integer apply(Order order, Moment at) {
       spend.accept(1000 * MICROSECOND);
-      if (order instanceof Start it) {
-        for (long key = it.firstKey; key < it.firstKey + it.count; key++) {
-          plan(key, new Plan(it.then, at.timeMillis() + it.inMillis, it.micros, it.times));
+      switch (order) {
+        case Start it -> {
+          for (long key = it.firstKey; key < it.firstKey + it.count; key++) {
+            plan(key, new Plan(it.then, at.timeMillis() + it.inMillis, it.micros, it.times));
+          }
         }
-      } else if (order instanceof Cancel it) {
-        state().timers().cancel(it.key);
-      } else if (order instanceof Clear) {
-        state().lines().clear();
+        case Cancel it -> state().timers().cancel(it.key);
+        case CancelBelow it ->
+            state().plans().headMap(it.key).keySet().forEach(state().timers()::cancel);
+        case Clear _ -> state().lines().clear();
+        case Count _ -> {}
       }
       return state().timers().size();
     }
@@ -135,17 +142,16 @@ class TimerTurnsTest {
   }
 
   private void keepCalling() {
-    var unused =
+    var _ =
         cluster
             .replica(1)
             .propose(new Count())
-            .thenRun(
-                () -> {
-                  answers++;
-                  longestGapNanos = Math.max(longestGapNanos, cluster.driver.nanos() - answerNanos);
-                  answerNanos = cluster.driver.nanos();
-                  keepCalling();
-                });
+            .thenRun(() -> {
+              answers++;
+              longestGapNanos = Math.max(longestGapNanos, cluster.driver.nanos() - answerNanos);
+              answerNanos = cluster.driver.nanos();
+              keepCalling();
+            });
   }
 
   /** A call that has failed is not repeated, so the time since the last answer counts too. */
@@ -235,6 +241,44 @@ class TimerTurnsTest {
     load.stop();
 
     assertThat(lateMillis()).isLessThan(1000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 207, 214})
+  void cancellingTheTriedTimersDoesNotEnlargeATurn(int afterMillis) {
+    start(1);
+    var _ = cluster.replica(1).propose(new Start(1, 50_000, 5, Then.NOTHING, 10, 1));
+    cluster.propose(1, new Start(100_000, 1000, 50, Then.NOTHING, 5000, 1));
+    keepCalling();
+    cluster.driver.advance(Duration.ofMillis(afterMillis));
+
+    cluster.propose(1, new CancelBelow(100_000));
+
+    assertThat(answersInThreeSeconds()).isPositive();
+    assertThat(longestGap()).isLessThan(Duration.ofMillis(600));
+  }
+
+  @Test
+  void timersLeaveTheTimeOfPacedWritersToTheMemberThatLags() {
+    start(3);
+    var load =
+        OpenLoad.start(
+            cluster.driver,
+            300,
+            Duration.ofSeconds(5),
+            any -> cluster.replica(1).propose(new Count()));
+    cluster.driver.advance(Duration.ofSeconds(30));
+    cluster.start(3, () -> new Jobs(nanos -> cluster.process(3).spend(3 * nanos)));
+    cluster.driver.advance(Duration.ofSeconds(10));
+    int before = (Integer) cluster.propose(1, new Start(1, 2000, 5, Then.NOTHING, 5000, 1));
+    assertThat(cluster.node(1).details().pacingMember()).isPresent();
+
+    cluster.driver.advance(Duration.ofSeconds(5));
+
+    assertThat(cluster.node(1).details().pacingMember()).isPresent();
+    load.stop();
+    int left = cluster.driver.await(cluster.<State>replica(1).read(it -> it.timers().size()));
+    assertThat(before - left).as("timers of 5 ms within 5 s").isBetween(250, 360);
   }
 
   private long lateMillis() {
@@ -405,7 +449,7 @@ class TimerTurnsTest {
     keepCalling();
     cluster.propose(1, new Start(1, 1, 0, Then.FIXED_RATE, 2000, 1000));
     cluster.driver.advance(Duration.ofSeconds(1));
-    var unused = cluster.node(2).snapshot().join();
+    var _ = cluster.node(2).snapshot().join();
     cluster.driver.advance(Duration.ofMillis(100));
 
     cluster.start(2, () -> new Jobs(nanos -> {}));

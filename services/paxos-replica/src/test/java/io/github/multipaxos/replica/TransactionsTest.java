@@ -107,7 +107,7 @@ class TransactionsTest {
       cluster.restartFromSnapshot(2);
 
       Object retry = send(cluster, 2, exec);
-      var unused = send(cluster, 2, new SessionCommand.Close<>(session));
+      var _ = send(cluster, 2, new SessionCommand.Close<>(session));
 
       for (Object reply : List.of(first, retry)) {
         assertThat(ApplyFailure.failureOf(((SessionReply.Applied<?>) reply).result()))
@@ -168,7 +168,7 @@ class TransactionsTest {
     }
     try (var cluster = new Replicas(1, id -> new Asserting())) {
       cluster.propose(new Add("ann", 1));
-      var unused = cluster.replica(1).propose(new Add("ann", 1));
+      var _ = cluster.replica(1).propose(new Add("ann", 1));
 
       cluster.restUntil(() -> !cluster.failures().isEmpty());
       assertThat(cluster.failures().get(0)).contains("broken");
@@ -259,7 +259,7 @@ class TransactionsTest {
     class Calling extends Ledger {
       @Override
       long sum(long one, long other, Moment at) {
-        var unused = digest();
+        var _ = digest();
         if (other == 2) {
           onTime(at);
         }

@@ -14,26 +14,6 @@ import java.util.Map;
  */
 record TypeChange(String name, String refusal, String source) {
 
-  private static final String TABLES =
-      """
-      public class App extends TableMachine<App.State, App.Request, Object> {
-        sealed interface Request {}
-        public record Fill() implements Request, Command<App, Boolean> {
-          public Boolean applyTo(App app, Moment at) { var s = app.state(); %s; return true; }
-        }
-        %s
-      }
-      """;
-
-  private static final String RECORDS =
-      """
-      public class App extends RecordMachine<App.State, App.Fill, Boolean> {
-        public record Fill() {}
-        public Boolean apply(Fill fill, Moment at) { var s = state(); %s; return true; }
-        %s
-      }
-      """;
-
   private static final String RAISED = " «|public int digestOnlyVersion() { return 1; }»";
   private static final String LEVEL = " enum Level { HIGH, LOW }";
   private static final String TURNED = " enum Level { «HIGH, LOW|LOW, HIGH» }";
@@ -417,13 +397,37 @@ record TypeChange(String name, String refusal, String source) {
   }
 
   private static void tables(String name, String refusal, String fill, String types) {
-    ALL.add(new TypeChange(name, refusal, TABLES.formatted(fill, types)));
+    ALL.add(
+        new TypeChange(
+            name,
+            refusal,
+            """
+            public class App extends TableMachine<App.State, App.Request, Object> {
+              sealed interface Request {}
+              public record Fill() implements Request, Command<App, Boolean> {
+                public Boolean applyTo(App app, Moment at) { var s = app.state(); %s; return true; }
+              }
+              %s
+            }
+            """
+                .formatted(fill, types)));
   }
 
   private static void records(
       String name, String refusal, String fill, String types, String initial) {
     String all = types + " public App() { super(new State(" + initial + ")); }";
-    ALL.add(new TypeChange("RecordMachine: " + name, refusal, RECORDS.formatted(fill, all)));
+    ALL.add(
+        new TypeChange(
+            "RecordMachine: " + name,
+            refusal,
+            """
+            public class App extends RecordMachine<App.State, App.Fill, Boolean> {
+              public record Fill() {}
+              public Boolean apply(Fill fill, Moment at) { var s = state(); %s; return true; }
+              %s
+            }
+            """
+                .formatted(fill, all)));
   }
 
   private static void row(

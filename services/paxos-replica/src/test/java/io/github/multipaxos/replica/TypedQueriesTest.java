@@ -147,7 +147,7 @@ class TypedQueriesTest {
   void aQueryThatWaitsForAThreadKeepsNoOldVersion() {
     var client = cluster.replica(1).client();
     for (int i = 0; i < TableLimits.DEFAULT_QUERY_THREADS; i++) {
-      var unused =
+      var _ =
           client.call(
               new Scan(false),
               CallOptions.defaults().withConsistency(Consistency.LOCAL).withTimeout(HOUR));
@@ -161,11 +161,10 @@ class TypedQueriesTest {
 
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              System.gc();
-              return first.refersTo(null);
-            });
+        .until(() -> {
+          System.gc();
+          return first.refersTo(null);
+        });
     isReleased = true;
     assertThat(waiting.join().value()).isPositive();
   }
@@ -190,7 +189,7 @@ class TypedQueriesTest {
   @Test
   void aScanEndsWhenItsClientHasGone() throws IOException {
     var client = cluster.remote(1, Authorizer.allowingAll());
-    var unused =
+    var _ =
         client.call(
             new Scan(false),
             CallOptions.defaults().withConsistency(Consistency.LOCAL).withTimeout(HOUR));

@@ -84,7 +84,7 @@ class UnquotedValuesTest {
   @Test
   void aStopNamesTheTypeAndTheSizeOfItsCommand() {
     try (var cluster = start()) {
-      var unused = cluster.replica(1).propose(new Break(SECRET));
+      var _ = cluster.replica(1).propose(new Break(SECRET));
       cluster.rest();
 
       assertThat(cluster.failure(1).orElseThrow())
@@ -111,7 +111,7 @@ class UnquotedValuesTest {
       cluster.node(1).changeMembers(MembershipEdit::upgrade).join();
       cluster.rest();
 
-      var unused =
+      var _ =
           cluster
               .node(1)
               .whileLeading(ReplicaHandle.of(cluster.replica(1)).migrator().orElseThrow());

@@ -91,7 +91,8 @@ public final class TableFormats {
                 () -> ticks().encode(ticks().decode(ByteBuffer.wrap(TRIED_TURN))),
                 it ->
                     assertThat(ticks().decode(ByteBuffer.wrap(it)))
-                        .hasToString("Tick[timers=258, repeats=7, holdsBack=true, triedMillis=515]")),
+                        .hasToString(
+                            "Tick[timers=258, repeats=7, holdsBack=true, triedMillis=515]")),
         new Format("table-types")
             .mayGrow()
             .example("snapshot", () -> Values.bytesOf(filled().snapshot()), TableFormats::readRows)

@@ -40,7 +40,7 @@ class HostStatusPortTest {
   @Test
   @SuppressWarnings("try") // The host is reached through its port.
   void opensAndClosesWithTheHost() throws IOException {
-    try (PaxosHost unused = PaxosHost.builder().settings(settings()).start()) {
+    try (var _ = PaxosHost.builder().settings(settings()).start()) {
       assertThat(codeOf("/live")).isEqualTo(200);
       assertThat(codeOf("/ready")).as("without a group").isEqualTo(503);
     }

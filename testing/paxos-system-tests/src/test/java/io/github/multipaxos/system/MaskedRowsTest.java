@@ -157,12 +157,8 @@ class MaskedRowsTest {
                     member.http(request, "Accept: text/plain"),
                     member.http(request + "format=plain"),
                     member.http(request + "format=csv")))
-            .allSatisfy(
-                it ->
-                    assertThat(it)
-                        .startsWith("HTTP/1.1 200")
-                        .contains("***")
-                        .doesNotContain(SECRET));
+            .allSatisfy(it ->
+                assertThat(it).startsWith("HTTP/1.1 200").contains("***").doesNotContain(SECRET));
       }
     }
     assertThat(member.paxos("get", "keys", "1"))
@@ -226,7 +222,7 @@ class MaskedRowsTest {
 
   record InDeadlines(Deadlines<Key> ends) {}
 
-  private abstract static class Idle<S> extends TableMachine<S, String, Long> {
+  abstract static class Idle<S> extends TableMachine<S, String, Long> {
     @Override
     public Long apply(String command, Moment at) {
       return 0L;

@@ -94,7 +94,7 @@ class ReplicaPortsTest {
   }
 
   private static boolean isOpen(int port) {
-    try (Socket unused = new Socket(InetAddress.getLoopbackAddress(), port)) {
+    try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
       return true;
     } catch (ConnectException e) {
       return false;
@@ -108,11 +108,10 @@ class ReplicaPortsTest {
     String address = "127.0.0.1:" + Loopback.freePort();
     String first = Loopback.members(1).toString();
     FutureTask<Void> witness =
-        new FutureTask<>(
-            () -> {
-              Replica.runWitness("sum", ports().or(member(2, first + ",2=" + address)), "other");
-              return null;
-            });
+        new FutureTask<>(() -> {
+          Replica.runWitness("sum", ports().or(member(2, first + ",2=" + address)), "other");
+          return null;
+        });
     Thread thread = new Thread(witness);
 
     try (var main = Replica.start(new Sum(), member(1, first));
@@ -146,7 +145,7 @@ class ReplicaPortsTest {
   void theClientPortIsOpenOnlyBetweenItsOptionsAndClose() throws IOException {
     List<Boolean> seen = new ArrayList<>();
     var builder = Replica.builder(new Sum()).settings(ports().or(member(1, Loopback.members(1))));
-    try (var unused = builder.port(it -> seen.add(isOpen(clients))).start()) {
+    try (var _ = builder.port(it -> seen.add(isOpen(clients))).start()) {
       seen.add(isOpen(clients));
     }
 
@@ -169,7 +168,7 @@ class ReplicaPortsTest {
       assertThat(codeOf("/ready?serving")).isEqualTo(503);
       assertThat(codeOf("/live?serving")).isEqualTo(200);
 
-      try (var unused = ClientServer.builder(replica.endpoint()).settings(settings).start()) {
+      try (var _ = ClientServer.builder(replica.endpoint()).settings(settings).start()) {
         assertThat(codeOf("/ready?serving")).isEqualTo(200);
       }
     }

@@ -255,9 +255,15 @@ class RowsTest {
       assertThat(member.paxos("get", "users", "\"\\\"x\\\"\"").get(0)).contains("'\\'x\\''");
       assertThat(member.paxos("get", "jobs", "{\"$integer\":\"" + Long.MIN_VALUE + "\"}"))
           .isEqualTo(member.paxos("get", "jobs", "" + Long.MIN_VALUE));
-      String typed =
-          "['%s','failed','2030-05-17','2030-05-17 16:00+02:00','2030-05-17','2030-05',1.50,'TRUE',-3]";
-      String row = member.paxos("get", "scalars", typed.formatted(ID)).get(0);
+
+      String row =
+          member
+              .paxos(
+                  "get",
+                  "scalars",
+                  "['%s','failed','2030-05-17','2030-05-17 16:00+02:00','2030-05-17','2030-05',1.50,'TRUE',-3]"
+                      .formatted(ID))
+              .get(0);
       String printed = row.replaceAll(".*'key':(.*),'value'.*", "$1");
       assertThat(member.paxos("get", "scalars", printed)).containsExactly(row);
     }

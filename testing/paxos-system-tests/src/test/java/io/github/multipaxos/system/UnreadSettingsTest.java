@@ -128,11 +128,10 @@ class UnreadSettingsTest {
     Settings tls = tls();
     try (PaxosHost host = PaxosHost.builder().settings(member(Map.of())).start()) {
       assertThatIllegalArgumentException()
-          .isThrownBy(
-              () ->
-                  Replica.builder(new ReplicaPortsTest.Sum())
-                      .node(host.main().andThen(it -> it.settings(tls)))
-                      .start())
+          .isThrownBy(() ->
+              Replica.builder(new ReplicaPortsTest.Sum())
+                  .node(host.main().andThen(it -> it.settings(tls)))
+                  .start())
           .withMessageContaining("give the settings to its host");
     }
   }
@@ -141,7 +140,7 @@ class UnreadSettingsTest {
   void aNodeServesItsStatusAtEachStartUntilItCloses() throws IOException {
     Settings settings = withStatus();
     for (int start = 0; start < 2; start++) {
-      try (var unused = node(settings).start()) {
+      try (var _ = node(settings).start()) {
         assertThat(codeOf("/live")).isEqualTo(200);
         assertThat(codeOf("/status")).isEqualTo(401);
       }

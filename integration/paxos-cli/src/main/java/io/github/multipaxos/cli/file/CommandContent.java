@@ -123,20 +123,22 @@ final class CommandContent {
       addCommand(bytes, decoder, fields);
       return new Content(fields, null);
     }
-    if (envelope instanceof SessionCommand.Exec<ByteBuffer> exec) {
-      fields.put("session", exec.session().toString());
-      fields.put("sequence", exec.sequence());
-      addCommand(exec.command(), decoder, fields);
-    } else if (envelope instanceof SessionCommand.Plain<ByteBuffer> plain) {
-      addCommand(plain.command(), decoder, fields);
-    } else if (envelope instanceof SessionCommand.KeepAlive<ByteBuffer> keepAlive) {
-      fields.put("session", keepAlive.session().toString());
-      fields.put("upkeep", "keep alive");
-    } else if (envelope instanceof SessionCommand.Close<ByteBuffer> close) {
-      fields.put("session", close.session().toString());
-      fields.put("upkeep", "close");
-    } else {
-      fields.put("upkeep", envelope == null ? "tick" : "open");
+    switch (envelope) {
+      case SessionCommand.Exec<ByteBuffer> exec -> {
+        fields.put("session", exec.session().toString());
+        fields.put("sequence", exec.sequence());
+        addCommand(exec.command(), decoder, fields);
+      }
+      case SessionCommand.Plain<ByteBuffer> plain -> addCommand(plain.command(), decoder, fields);
+      case SessionCommand.KeepAlive<ByteBuffer> keepAlive -> {
+        fields.put("session", keepAlive.session().toString());
+        fields.put("upkeep", "keep alive");
+      }
+      case SessionCommand.Close<ByteBuffer> close -> {
+        fields.put("session", close.session().toString());
+        fields.put("upkeep", "close");
+      }
+      case null, default -> fields.put("upkeep", envelope == null ? "tick" : "open");
     }
     return new Content(fields, envelope);
   }

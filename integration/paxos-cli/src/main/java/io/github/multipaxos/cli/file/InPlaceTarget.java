@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -141,7 +142,7 @@ record InPlaceTarget(Path root, HostOptions hosts, ClusterId cluster, String opt
       Identity found = identityIn(directory).orElseThrow();
       written.put(group, new NewCluster(found.cluster(), found.node(), directory));
     }
-    return written;
+    return Collections.unmodifiableMap(written);
   }
 
   /**

@@ -127,13 +127,19 @@ final class LockData implements Decoder {
   }
 
   private static Object plain(Object value) {
-    if (value instanceof Message message) {
-      return fieldsOf(message);
-    } else if (value instanceof List<?> list) {
-      return list.stream().map(LockData::plain).toList();
-    } else if (value instanceof ByteString bytes) { // most values of entries are texts
-      return bytes.isValidUtf8() ? bytes.toString(UTF_8) : CborView.formOf(bytes.toByteArray());
+    switch (value) {
+      case Message message -> {
+        return fieldsOf(message);
+      }
+      case List<?> list -> {
+        return list.stream().map(LockData::plain).toList();
+      }
+      case ByteString bytes -> { // most values of entries are texts
+        return bytes.isValidUtf8() ? bytes.toString(UTF_8) : CborView.formOf(bytes.toByteArray());
+      }
+      case null, default -> {
+        return CborView.formOf(value);
+      }
     }
-    return CborView.formOf(value);
   }
 }

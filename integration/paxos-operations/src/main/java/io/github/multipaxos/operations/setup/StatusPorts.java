@@ -19,7 +19,7 @@ public final class StatusPorts implements StatusPort.Provider {
 
   @Override
   public void check(Settings settings) throws IOException {
-    var unused = OperationsOptions.from(settings);
+    var _ = OperationsOptions.from(settings);
   }
 
   @Override

@@ -158,13 +158,12 @@ class FleetTest {
     assertThat(get(first, "metrics") + get(second, "metrics"))
         .containsPattern("paxos_fleet_grants_total\\S+ [1-9]");
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        post(first, "transfer", "3")
-                            + post(second, "transfer", "3")
-                            + post(anew, "transfer", "3"))
-                    .containsPattern("200 node [1-9]0003 leads"));
+        .untilAsserted(() ->
+            assertThat(
+                    post(first, "transfer", "3")
+                        + post(second, "transfer", "3")
+                        + post(anew, "transfer", "3"))
+                .containsPattern("200 node [1-9]0003 leads"));
   }
 
   @ParameterizedTest
@@ -218,9 +217,13 @@ class FleetTest {
     "127.0.0.1{}:7001, 127.0.0.12"
   })
   void readsItsNameByTheAddressAsTheHostDoes(String address, String self) throws IOException {
-    String line = "--data=d --fleet-size=3 --fleet-address=%s --fleet-self=%s";
 
-    assertThat(read(Map.of(), line.formatted(address, self)).self())
+    assertThat(
+            read(
+                    Map.of(),
+                    "--data=d --fleet-size=3 --fleet-address=%s --fleet-self=%s"
+                        .formatted(address, self))
+                .self())
         .hasToString("3=" + address.replace("{}", "2"));
   }
 }

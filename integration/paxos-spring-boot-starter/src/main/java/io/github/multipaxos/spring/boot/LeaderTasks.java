@@ -76,7 +76,7 @@ final class LeaderTasks implements SmartLifecycle {
   public void stop(Runnable callback) {
     CompletableFuture<?>[] stopped =
         takeCandidates().stream().map(Candidate::stop).toArray(CompletableFuture<?>[]::new);
-    var unused = CompletableFuture.allOf(stopped).whenComplete((none, failure) -> callback.run());
+    var _ = CompletableFuture.allOf(stopped).whenComplete((none, failure) -> callback.run());
   }
 
   private synchronized List<Candidate> takeCandidates() {

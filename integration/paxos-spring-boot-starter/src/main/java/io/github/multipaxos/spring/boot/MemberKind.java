@@ -101,7 +101,7 @@ enum MemberKind {
     return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length > 0;
   }
 
-  private abstract static class On extends SpringBootCondition implements ConfigurationCondition {
+  abstract static class On extends SpringBootCondition implements ConfigurationCondition {
     private final String description;
     private final Predicate<MemberKind> test;
 

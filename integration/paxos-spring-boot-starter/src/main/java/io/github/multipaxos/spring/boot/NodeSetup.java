@@ -119,7 +119,7 @@ final class NodeSetup {
       }
     }
     // This bean reads paxos.status.*, so that the host leaves the port to it.
-    var unused = beans.getBeanProvider(EarlyStatus.class).getIfAvailable();
+    var _ = beans.getBeanProvider(EarlyStatus.class).getIfAvailable();
     return host.transport(tls()).settings(settings()).start();
   }
 
@@ -142,7 +142,7 @@ final class NodeSetup {
         Transport.class,
         "max-frame-bytes|outbound-bytes|(connect|handshake|silence)-timeout|m..-reconnect|keep-alive|spin");
     if (has(Transport.class) && settings.isOn("status.tls")) {
-      var unused = KeyFiles.from(settings, "tls"); // They are then only for the status port.
+      var _ = KeyFiles.from(settings, "tls"); // They are then only for the status port.
     }
     node.settings(settings)
         .log(beans.getBeanProvider(DurableLog.class).getIfAvailable(() -> FileLog.from(settings)))

@@ -94,7 +94,7 @@ final class RowWalk {
     // The stack may be too full to link this when a row is put (rule BD2).
     RowWalk rehearsal = new RowWalk(new byte[Long.BYTES], new int[0], 0);
     rehearsal.at = Long.BYTES;
-    var unused = rehearsal.hash(0, 0);
+    var _ = rehearsal.hash(0, 0);
     return new Sums(root, new int[count]);
   }
 

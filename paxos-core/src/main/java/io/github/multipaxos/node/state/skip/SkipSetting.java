@@ -33,7 +33,8 @@ public final class SkipSetting {
    * @param isShared whether it may have names for others, such as the other groups of a host
    */
   SkipSetting(List<CommandName> names, boolean isShared) {
-    this.named = names.stream().distinct().sorted(Comparator.comparing(CommandName::slot)).toList();
+    this.named =
+        names.stream().distinct().sorted(Comparator.comparingLong(CommandName::slot)).toList();
     this.isShared = isShared;
     onReached(0, Skips.NONE);
   }

@@ -38,11 +38,10 @@ public class LoopGroup {
   public LoopGroup(int count, ThreadFactory threads, SelectStrategyFactory strategy) {
     LoopFactory factory = LoopFactory.forThisNetty();
     loops =
-        Stream.generate(
-                () ->
-                    Epoll.isAvailable()
-                        ? factory.epoll(threads, strategy)
-                        : factory.nio(threads, strategy))
+        Stream.generate(() ->
+                Epoll.isAvailable()
+                    ? factory.epoll(threads, strategy)
+                    : factory.nio(threads, strategy))
             .limit(count)
             .toList();
   }
@@ -103,7 +102,7 @@ public class LoopGroup {
   /** Has the threads end after the tasks that they have. */
   public void shutDown() {
     for (EventLoop loop : loops) {
-      var unused = loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+      var _ = loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
     }
   }
 

@@ -47,7 +47,7 @@ final class AddressWatch {
   /** Checks the addresses after each period, until the first socket has closed. */
   void start() {
     if (first.isOpen()) {
-      var unused = first.eventLoop().schedule(this::fork, period.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = first.eventLoop().schedule(this::fork, period.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 

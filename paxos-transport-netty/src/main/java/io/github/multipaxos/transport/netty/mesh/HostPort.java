@@ -147,7 +147,7 @@ public final class HostPort implements SharedPort {
   public CompletableFuture<byte[]> ask(Member host, byte[] question) {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     awaited.add(answer); // first, so that a concurrent close finds it
-    var unused = answer.whenComplete((bytes, failure) -> awaited.remove(answer));
+    var _ = answer.whenComplete((bytes, failure) -> awaited.remove(answer));
     if (question.length > MAX_INQUIRY_BYTES) {
       answer.completeExceptionally(
           new IOException("the question has more than " + MAX_INQUIRY_BYTES + " bytes"));

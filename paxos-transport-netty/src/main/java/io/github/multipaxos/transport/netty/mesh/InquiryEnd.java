@@ -79,7 +79,7 @@ abstract class InquiryEnd extends ChannelInboundHandlerAdapter {
   /** Closes a socket without waiting, as TLS would, for a peer that does not read. */
   static void abort(Channel socket) {
     ChannelHandlerContext first = socket.pipeline().firstContext();
-    var unused = first == null ? socket.close() : first.close();
+    var _ = first == null ? socket.close() : first.close();
   }
 
   @Override

@@ -116,7 +116,7 @@ final class Seat {
     for (Channel socket : List.copyOf(sockets.values())) {
       // From the first handler on, because that of TLS would wait for a peer that does not read.
       ChannelHandlerContext first = socket.pipeline().firstContext();
-      var unused = first == null ? socket.close() : first.close();
+      var _ = first == null ? socket.close() : first.close();
     }
   }
 

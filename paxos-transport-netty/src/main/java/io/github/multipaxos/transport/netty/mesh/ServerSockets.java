@@ -57,10 +57,9 @@ final class ServerSockets {
   private static void closeWith(Channel first, Channel further) {
     first
         .closeFuture()
-        .addListener(
-            closed -> {
-              var unused = further.close();
-            });
+        .addListener(closed -> {
+          var _ = further.close();
+        });
   }
 
   /** Returns a bound socket. {@code accepted} adds the handlers of each connection. */

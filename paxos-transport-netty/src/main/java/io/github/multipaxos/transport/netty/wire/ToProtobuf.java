@@ -82,101 +82,95 @@ final class ToProtobuf {
 
   /** The most frequent messages come first. */
   private static void set(Wire.Frame.Builder to, Message message) {
-    if (message instanceof Message.Accept m) {
-      to.setAccept(
-          Wire.Accept.newBuilder()
-              .setBallot(ballot(m.ballot()))
-              .setSlot(m.slot())
-              .setDecree(decree(m.decree()))
-              .setChosenThrough(m.chosenThrough()));
-    } else if (message instanceof Message.Accepted m) {
-      to.setAccepted(Wire.Accepted.newBuilder().setBallot(ballot(m.ballot())).setSlot(m.slot()));
-    } else if (message instanceof Message.Chosen m) {
-      to.setChosen(Wire.Chosen.newBuilder().setBallot(ballot(m.ballot())).setThrough(m.through()));
-    } else if (message instanceof Forward m) {
-      to.setForward(forward(m));
-    } else {
-      setOther(to, message);
+    switch (message) {
+      case Message.Accept m ->
+          to.setAccept(
+              Wire.Accept.newBuilder()
+                  .setBallot(ballot(m.ballot()))
+                  .setSlot(m.slot())
+                  .setDecree(decree(m.decree()))
+                  .setChosenThrough(m.chosenThrough()));
+      case Message.Accepted m ->
+          to.setAccepted(
+              Wire.Accepted.newBuilder().setBallot(ballot(m.ballot())).setSlot(m.slot()));
+      case Message.Chosen m ->
+          to.setChosen(
+              Wire.Chosen.newBuilder().setBallot(ballot(m.ballot())).setThrough(m.through()));
+      case Forward m -> to.setForward(forward(m));
+      default -> setOther(to, message);
     }
   }
 
   private static void setOther(Wire.Frame.Builder to, Message message) {
-    if (message instanceof Message.Heartbeat m) {
-      to.setHeartbeat(heartbeat(m));
-    } else if (message instanceof Message.HeartbeatAck m) {
-      to.setHeartbeatAck(heartbeatAck(m));
-    } else if (message instanceof ReadIndexRequest m) {
-      to.setReadIndexRequest(
-          Wire.ReadIndexRequest.newBuilder()
-              .setBoot(m.boot())
-              .setRequestId(m.requestId())
-              .setMayLease(flag(m.mayLease())));
-    } else if (message instanceof ReadIndexResponse m) {
-      to.setReadIndexResponse(
-          Wire.ReadIndexResponse.newBuilder()
-              .setBoot(m.boot())
-              .setRequestId(m.requestId())
-              .setSlot(m.slot())
-              .setMayLease(flag(m.mayLease())));
-    } else if (message instanceof Message.PreVoteRequest m) {
-      to.setPreVoteRequest(
-          Wire.PreVoteRequest.newBuilder().setBallot(ballot(m.ballot())).setAttempt(m.attempt()));
-    } else if (message instanceof Message.PreVoteResponse m) {
-      to.setPreVoteResponse(
-          Wire.PreVoteResponse.newBuilder()
-              .setBallot(ballot(m.ballot()))
-              .setAttempt(m.attempt())
-              .setGranted(flag(m.granted()))
-              .setPromised(ballot(m.promised())));
-    } else if (message instanceof Message.Prepare m) {
-      to.setPrepare(prepare(m));
-    } else if (message instanceof Message.Promise m) {
-      to.setPromise(promise(m));
-    } else if (message instanceof Message.Nack m) {
-      to.setNack(
-          Wire.Nack.newBuilder()
-              .setRejected(ballot(m.rejected()))
-              .setPromised(ballot(m.promised())));
-    } else if (message instanceof Message.TimeoutNow m) {
-      to.setTimeoutNow(Wire.TimeoutNow.newBuilder().setBallot(ballot(m.ballot())));
-    } else if (message instanceof Refused m) {
-      to.setRefused(refused(m));
-    } else if (message instanceof Fetch m) {
-      to.setFetch(
-          Wire.Fetch.newBuilder().setFirstSlot(m.firstSlot()).setThroughSlot(m.throughSlot()));
-    } else if (message instanceof Decrees m) {
-      to.setDecrees(decrees(m));
-    } else if (message instanceof SnapshotRequest m) {
-      to.setSnapshotRequest(
-          Wire.SnapshotRequest.newBuilder().setSlot(m.slot()).setOffset(m.offset()));
-    } else if (message instanceof SnapshotPart m) {
-      to.setSnapshotPart(snapshotPart(m));
-    } else if (message instanceof MembershipRequest m) {
-      to.setMembershipRequest(
-          Wire.MembershipRequest.newBuilder()
-              .setConfiguration(ByteStrings.wrap(m.next().toBytes()))
-              .setLeader(ballot(m.leader())));
-    } else if (message instanceof MembershipRefused m) {
-      to.setMembershipRefused(
-          Wire.MembershipRefused.newBuilder()
-              .setRequest(id(m.request()))
-              .setReasonBytes(text(m.reason())));
-    } else if (message instanceof SupportedVersions m) {
-      to.setSupportedVersions(
-          Wire.SupportedVersions.newBuilder()
-              .setBallot(ballot(m.ballot()))
-              .setRound(m.round())
-              .setLevel(m.versions().level())
-              .setCommandVersion(m.versions().commands()));
-    } else if (message instanceof Reachability m) {
-      to.setReachability(reachability(m));
-    } else if (message instanceof Introduction m) {
-      to.setIntroduction(introduction(m.identity()));
-    } else if (message instanceof Relayed m) {
-      Extension.in(m)
-          .ifPresentOrElse(it -> to.setExtension(extension(it)), () -> setRelayed(to, m));
-    } else {
-      throw new IllegalArgumentException("no encoding for " + message.getClass());
+    switch (message) {
+      case Message.Heartbeat m -> to.setHeartbeat(heartbeat(m));
+      case Message.HeartbeatAck m -> to.setHeartbeatAck(heartbeatAck(m));
+      case ReadIndexRequest m ->
+          to.setReadIndexRequest(
+              Wire.ReadIndexRequest.newBuilder()
+                  .setBoot(m.boot())
+                  .setRequestId(m.requestId())
+                  .setMayLease(flag(m.mayLease())));
+      case ReadIndexResponse m ->
+          to.setReadIndexResponse(
+              Wire.ReadIndexResponse.newBuilder()
+                  .setBoot(m.boot())
+                  .setRequestId(m.requestId())
+                  .setSlot(m.slot())
+                  .setMayLease(flag(m.mayLease())));
+      case Message.PreVoteRequest m ->
+          to.setPreVoteRequest(
+              Wire.PreVoteRequest.newBuilder()
+                  .setBallot(ballot(m.ballot()))
+                  .setAttempt(m.attempt()));
+      case Message.PreVoteResponse m ->
+          to.setPreVoteResponse(
+              Wire.PreVoteResponse.newBuilder()
+                  .setBallot(ballot(m.ballot()))
+                  .setAttempt(m.attempt())
+                  .setGranted(flag(m.granted()))
+                  .setPromised(ballot(m.promised())));
+      case Message.Prepare m -> to.setPrepare(prepare(m));
+      case Message.Promise m -> to.setPromise(promise(m));
+      case Message.Nack m ->
+          to.setNack(
+              Wire.Nack.newBuilder()
+                  .setRejected(ballot(m.rejected()))
+                  .setPromised(ballot(m.promised())));
+      case Message.TimeoutNow m ->
+          to.setTimeoutNow(Wire.TimeoutNow.newBuilder().setBallot(ballot(m.ballot())));
+      case Refused m -> to.setRefused(refused(m));
+      case Fetch m ->
+          to.setFetch(
+              Wire.Fetch.newBuilder().setFirstSlot(m.firstSlot()).setThroughSlot(m.throughSlot()));
+      case Decrees m -> to.setDecrees(decrees(m));
+      case SnapshotRequest m ->
+          to.setSnapshotRequest(
+              Wire.SnapshotRequest.newBuilder().setSlot(m.slot()).setOffset(m.offset()));
+      case SnapshotPart m -> to.setSnapshotPart(snapshotPart(m));
+      case MembershipRequest m ->
+          to.setMembershipRequest(
+              Wire.MembershipRequest.newBuilder()
+                  .setConfiguration(ByteStrings.wrap(m.next().toBytes()))
+                  .setLeader(ballot(m.leader())));
+      case MembershipRefused m ->
+          to.setMembershipRefused(
+              Wire.MembershipRefused.newBuilder()
+                  .setRequest(id(m.request()))
+                  .setReasonBytes(text(m.reason())));
+      case SupportedVersions m ->
+          to.setSupportedVersions(
+              Wire.SupportedVersions.newBuilder()
+                  .setBallot(ballot(m.ballot()))
+                  .setRound(m.round())
+                  .setLevel(m.versions().level())
+                  .setCommandVersion(m.versions().commands()));
+      case Reachability m -> to.setReachability(reachability(m));
+      case Introduction m -> to.setIntroduction(introduction(m.identity()));
+      case Relayed m ->
+          Extension.in(m)
+              .ifPresentOrElse(it -> to.setExtension(extension(it)), () -> setRelayed(to, m));
+      default -> throw new IllegalArgumentException("no encoding for " + message.getClass());
     }
   }
 

@@ -258,6 +258,7 @@ public final class CallQueue {
    *
    * @param failure null if the call has succeeded
    */
+  @SuppressWarnings("ReferenceEquality") // Only the same call counts.
   public void onEnd(Call call, @Nullable Throwable failure) {
     long now = timer.nanos();
     boolean isWaitedFor;

@@ -17,18 +17,17 @@ public final class Futures {
       Executor executor,
       Consumer<? super T> onSuccess,
       Consumer<Throwable> onFailure) {
-    var unused =
-        future.whenComplete(
-            (value, failure) ->
-                Serial.handOver(
-                    executor,
-                    () -> {
-                      if (failure == null) {
-                        onSuccess.accept(value);
-                      } else {
-                        onFailure.accept(unwrapped(failure));
-                      }
-                    }));
+    var _ =
+        future.whenComplete((value, failure) ->
+            Serial.handOver(
+                executor,
+                () -> {
+                  if (failure == null) {
+                    onSuccess.accept(value);
+                  } else {
+                    onFailure.accept(unwrapped(failure));
+                  }
+                }));
   }
 
   /** Returns a future that completes on an executor. Cancelling it cancels {@code future}. */

@@ -150,15 +150,14 @@ public final class PooledQuery<T> {
                   + " queries wait for a thread; retry after a pause, or raise query-threads",
               Duration.ofMillis(100)));
     }
-    var unused =
-        result.whenComplete(
-            (answer, failure) -> {
-              timer.close();
-              if (failure != null) {
-                pool.withdraw(task);
-                times.count(RequestOutcome.ABANDONED, NO_CODE); // if it was cancelled
-              }
-            });
+    var _ =
+        result.whenComplete((answer, failure) -> {
+          timer.close();
+          if (failure != null) {
+            pool.withdraw(task);
+            times.count(RequestOutcome.ABANDONED, NO_CODE); // if it was cancelled
+          }
+        });
   }
 
   /** Sets the timer for the next renewal, or for the timeout. */

@@ -96,7 +96,7 @@ final class Queries<R> {
       CompletableFuture<Answer<R>> outcome =
           attempts.beginQuery(attempt, leftNanos, this).outcome();
       sent = outcome;
-      var unused = outcome.whenComplete(this::onEnd);
+      var _ = outcome.whenComplete(this::onEnd);
     }
 
     private void onEnd(@Nullable Answer<R> answer, @Nullable Throwable failure) {

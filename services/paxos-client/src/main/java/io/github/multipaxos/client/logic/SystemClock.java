@@ -35,7 +35,7 @@ public final class SystemClock implements ClientClock {
   @Override
   public Registration after(long nanos, Runnable task) {
     if (nanos > PACE_NANOS && !isPaced.get() && isPaced.compareAndSet(false, true)) {
-      var unused = timer.schedule(() -> isPaced.set(false), PACE_NANOS, TimeUnit.NANOSECONDS);
+      var _ = timer.schedule(() -> isPaced.set(false), PACE_NANOS, TimeUnit.NANOSECONDS);
     }
     ScheduledFuture<?> scheduled = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
     return () -> scheduled.cancel(false);
@@ -65,13 +65,12 @@ public final class SystemClock implements ClientClock {
     }
     Serial inOrder = new Serial(own);
     return task ->
-        inOrder.execute(
-            () -> {
-              try {
-                executor.execute(task);
-              } catch (RejectedExecutionException e) {
-                own.execute(task);
-              }
-            });
+        inOrder.execute(() -> {
+          try {
+            executor.execute(task);
+          } catch (RejectedExecutionException e) {
+            own.execute(task);
+          }
+        });
   }
 }

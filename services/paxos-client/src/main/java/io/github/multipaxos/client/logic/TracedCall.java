@@ -33,13 +33,12 @@ final class TracedCall<T> extends TracedStage<T> {
       span.end(e);
       throw e;
     }
-    var unused =
-        traced.untraced.handle(
-            (value, failure) -> {
-              span.end(failure);
-              traced.settle(value, failure);
-              return null;
-            });
+    var _ =
+        traced.untraced.handle((value, failure) -> {
+          span.end(failure);
+          traced.settle(value, failure);
+          return null;
+        });
     return traced;
   }
 

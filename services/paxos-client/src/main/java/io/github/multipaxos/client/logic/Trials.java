@@ -233,14 +233,13 @@ public final class Trials<C, T> {
   }
 
   private void follow(CompletableFuture<Effect> read, Waiting waiting) {
-    var unused =
-        read.whenComplete(
-            (any, failure) -> {
-              if (failure != null && withdraw(waiting)) {
-                waiting.result.completeExceptionally(failure);
-              }
-              drain();
-            });
+    var _ =
+        read.whenComplete((any, failure) -> {
+          if (failure != null && withdraw(waiting)) {
+            waiting.result.completeExceptionally(failure);
+          }
+          drain();
+        });
   }
 
   /** Returns false if the request has been taken to be proposed. */
@@ -284,7 +283,7 @@ public final class Trials<C, T> {
       next.trial = second;
       return () -> {
         follow(second, next);
-        var unused = lastChange.whenComplete((any, failure) -> pass(retrial.get(), second));
+        var _ = lastChange.whenComplete((any, failure) -> pass(retrial.get(), second));
       };
     }
   }
@@ -320,9 +319,8 @@ public final class Trials<C, T> {
   }
 
   private static <V> void pass(CompletableFuture<V> from, CompletableFuture<V> to) {
-    var unused =
-        from.handle(
-            (value, failure) ->
-                failure == null ? to.complete(value) : to.completeExceptionally(failure));
+    var _ =
+        from.handle((value, failure) ->
+            failure == null ? to.complete(value) : to.completeExceptionally(failure));
   }
 }

@@ -97,7 +97,7 @@ final class Acceptor {
         ClientConnection oldest = strangers.iterator().next();
         if (System.nanoTime() - oldest.sinceNanos() < STRANGER_NANOS || oldest.usesTls()) {
           load.overloaded.increment();
-          var unused = channel.close();
+          var _ = channel.close();
           return;
         }
         oldest.dismiss(Load.overload("too many connections wait to authenticate; try again"));
@@ -231,7 +231,7 @@ final class Acceptor {
                   lane.add(registered);
                 }
               });
-      var unused = lane.loop.register(channel);
+      var _ = lane.loop.register(channel);
     }
 
     /** Usually a lack of file descriptors, which would make the loop spin. */
@@ -243,7 +243,7 @@ final class Acceptor {
             cause.getMessage());
       }
       context.channel().config().setAutoRead(false);
-      var unused =
+      var _ =
           context
               .executor()
               .schedule(
@@ -295,16 +295,15 @@ final class Acceptor {
     if (source != null && isReloading.compareAndSet(false, true)) {
       loops
           .tls()
-          .execute(
-              () -> {
-                try {
-                  context = certificate.follow(checked(source.get()));
-                } catch (SSLException | RuntimeException e) {
-                  LOG.warn("the client port keeps its previous TLS context", e);
-                } finally {
-                  isReloading.set(false);
-                }
-              });
+          .execute(() -> {
+            try {
+              context = certificate.follow(checked(source.get()));
+            } catch (SSLException | RuntimeException e) {
+              LOG.warn("the client port keeps its previous TLS context", e);
+            } finally {
+              isReloading.set(false);
+            }
+          });
     }
   }
 
@@ -313,7 +312,7 @@ final class Acceptor {
       doors.all().forEach(it -> Ports.of(it.gate.endpoint().node()).removeCertificate(certificate));
       Channel listening = listener;
       if (listening != null) {
-        var unused = listening.close();
+        var _ = listening.close();
       }
       RejectedException why = new RejectedException(ErrorCodes.STOPPED, "the server is closing");
       for (Lane lane : lanes) {

@@ -182,7 +182,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
         isUrgent(request)
             ? passing(urgentCommands, it -> it.propose(request, timeout))
             : trials.propose(request, timeout);
-    var unused = result.whenComplete(offer.onProposed(exec.session()));
+    var _ = result.whenComplete(offer.onProposed(exec.session()));
     return result;
   }
 
@@ -221,7 +221,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     }
     try {
       CompletableFuture<T> result = send.apply(node.urgent());
-      var unused = result.whenComplete((value, failure) -> places.release());
+      var _ = result.whenComplete((value, failure) -> places.release());
       return result;
     } catch (RuntimeException | Error e) { // of the codec
       places.release();

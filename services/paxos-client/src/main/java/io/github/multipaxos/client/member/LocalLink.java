@@ -121,7 +121,7 @@ record LocalLink<C, R, E>(
   /** Returns the result of a query, unless it could not be sent to a remote client. */
   private R encodable(R result) {
     try {
-      var unused =
+      var _ =
           BoundedCodec.tryEncode(endpoint.service().replies(), result, BoundedCodec.ANSWER_BYTES);
       return result;
     } catch (RuntimeException e) {

@@ -189,7 +189,7 @@ final class Output {
   /** What is in the channel is released when that closes. */
   void close() {
     while (!unencoded.isEmpty()) {
-      var unused = removeUnencoded();
+      var _ = removeUnencoded();
     }
     while (!held.isEmpty()) {
       release(bytesOf(held.remove()));

@@ -69,7 +69,7 @@ final class PortSettings {
 
   /** Calls the setter within the parser, so that its refusal names the key too. */
   private <T> void set(String key, Function<String, T> parser, Function<T, ?> setter) {
-    var unused = settings.get("serve." + key, parser.andThen(setter));
+    var _ = settings.get("serve." + key, parser.andThen(setter));
   }
 
   private <T extends Comparable<T>> void setPair(

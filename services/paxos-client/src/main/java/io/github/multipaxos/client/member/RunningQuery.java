@@ -75,7 +75,7 @@ final class RunningQuery {
 
   private void tickLater() {
     isTicking = true;
-    var unused = loop.schedule(this::tick, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = loop.schedule(this::tick, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void tick() {

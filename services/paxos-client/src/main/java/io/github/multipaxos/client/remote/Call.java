@@ -92,26 +92,27 @@ final class Call<T> {
     Wire.Request.Builder out = Wire.Request.newBuilder().setKey(request.key());
     SessionCommand<C> command = request.command().orElseThrow();
     int size = 0;
-    if (command instanceof SessionCommand.Exec<C> exec) {
-      ByteString payload =
-          request
-              .encoded()
-              .map(it -> UnsafeByteOperations.unsafeWrap(it.buffer()))
-              .orElseGet(() -> encode(service, exec.command()));
-      size = payload.size();
-      out.setExec(
-          Wire.Exec.newBuilder()
-              .setSession(Messages.toWire(exec.session()))
-              .setSequence(exec.sequence())
-              .setAcknowledgedThrough(exec.acknowledgedThrough())
-              .setIsWide(request.isWide())
-              .setCommand(payload));
-    } else if (command instanceof SessionCommand.Open<C> open) {
-      out.setOpen(Wire.Open.newBuilder().setTtlMillis(open.ttlMillis()));
-    } else if (command instanceof SessionCommand.KeepAlive<C> keepAlive) {
-      out.setKeepAlive(Messages.toWire(keepAlive.session()));
-    } else {
-      out.setClose(Messages.toWire(((SessionCommand.Close<C>) command).session()));
+    switch (command) {
+      case SessionCommand.Exec<C> exec -> {
+        ByteString payload =
+            request
+                .encoded()
+                .map(it -> UnsafeByteOperations.unsafeWrap(it.buffer()))
+                .orElseGet(() -> encode(service, exec.command()));
+        size = payload.size();
+        out.setExec(
+            Wire.Exec.newBuilder()
+                .setSession(Messages.toWire(exec.session()))
+                .setSequence(exec.sequence())
+                .setAcknowledgedThrough(exec.acknowledgedThrough())
+                .setIsWide(request.isWide())
+                .setCommand(payload));
+      }
+      case SessionCommand.Open<C> open ->
+          out.setOpen(Wire.Open.newBuilder().setTtlMillis(open.ttlMillis()));
+      case SessionCommand.KeepAlive<C> keepAlive ->
+          out.setKeepAlive(Messages.toWire(keepAlive.session()));
+      default -> out.setClose(Messages.toWire(((SessionCommand.Close<C>) command).session()));
     }
     return new Call<>(
         out,

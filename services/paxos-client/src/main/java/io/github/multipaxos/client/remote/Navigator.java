@@ -140,7 +140,7 @@ final class Navigator implements ServerConnection.Listener, Scout.Guide {
 
   @Override
   public void tickLater() {
-    var unused = loop.schedule(scout::tick, Scout.TICK_NANOS, TimeUnit.NANOSECONDS);
+    var _ = loop.schedule(scout::tick, Scout.TICK_NANOS, TimeUnit.NANOSECONDS);
   }
 
   private void connect() {

@@ -41,7 +41,7 @@ final class Race {
     private long tookNanos = -1;
 
     Lap(Call<?> probe, ServerConnection connection) {
-      var unused =
+      var _ =
           probe.result.whenComplete(
               (reply, failure) -> tookNanos = failure == null ? elapsed() : NEVER);
       connection.start(probe, clusterId, 0);

@@ -165,7 +165,7 @@ public final class RemoteClient {
      * @throws IllegalArgumentException if a value is invalid
      */
     public Builder<C, R, E> settings(Settings settings) throws IOException {
-      var unused = settings.get("servers", this::seeds);
+      var _ = settings.get("servers", this::seeds);
       seedsSetting = settings.nameOf("servers");
       var unusedGroup = settings.get("client.group", this::group);
       options = options.with(settings);

@@ -155,16 +155,15 @@ final class Scout {
   private void time(Call<?> call) {
     timed = call;
     long sentNanos = nanos.getAsLong();
-    var unused =
-        call.result.whenComplete(
-            (result, failure) -> {
-              if (call.equals(timed)) {
-                timed = null;
-                if (failure == null) {
-                  leastNanos = Math.min(leastNanos, nanos.getAsLong() - sentNanos);
-                }
-              }
-            });
+    var _ =
+        call.result.whenComplete((result, failure) -> {
+          if (call.equals(timed)) {
+            timed = null;
+            if (failure == null) {
+              leastNanos = Math.min(leastNanos, nanos.getAsLong() - sentNanos);
+            }
+          }
+        });
   }
 
   /** Ticks go on only while there is something to do, so an idle client has none. */

@@ -498,7 +498,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
       stopTimers();
       watchOver();
       failAllBut(running, why);
-      var unused = running.result.whenComplete((answer, failure) -> close(why));
+      var _ = running.result.whenComplete((answer, failure) -> close(why));
     }
   }
 

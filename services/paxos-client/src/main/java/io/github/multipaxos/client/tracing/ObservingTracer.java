@@ -133,19 +133,19 @@ final class ObservingTracer implements CallTracer {
 
     @Override
     public void end(@Nullable Throwable failure) {
-      guarded(
-          () -> {
-            String outcome = Outcomes.outcomeOf(failure);
-            String code = outcomes.codeOf(failure);
-            own.lowCardinalityKeyValue("outcome", outcome).lowCardinalityKeyValue("code", code);
-            if (failure != null) {
-              own.error(new RequestFailedException(outcome + " code=" + code));
-            }
-          });
+      guarded(() -> {
+        String outcome = Outcomes.outcomeOf(failure);
+        String code = outcomes.codeOf(failure);
+        own.lowCardinalityKeyValue("outcome", outcome).lowCardinalityKeyValue("code", code);
+        if (failure != null) {
+          own.error(new RequestFailedException(outcome + " code=" + code));
+        }
+      });
       guarded(own::stop);
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // Only the same object is that of the callbacks.
     public void runInTrace(Runnable task) {
       Observation.Scope before = registry.getCurrentObservationScope();
       if (before != null && before.getCurrentObservation() == ofCallbacks) {

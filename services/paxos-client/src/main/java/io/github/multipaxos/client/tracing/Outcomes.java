@@ -18,16 +18,23 @@ final class Outcomes {
   private final Set<String> refusals = new HashSet<>(); // guarded by this
 
   static String outcomeOf(@Nullable Throwable failure) {
-    if (failure == null) {
-      return "success";
-    } else if (failure instanceof RefusedException) {
-      return "refused";
-    } else if (failure instanceof RejectedException) {
-      return "rejected";
-    } else if (failure instanceof OutcomeUnknownException) {
-      return "unknown";
+    switch (failure) {
+      case RefusedException _ -> {
+        return "refused";
+      }
+      case RejectedException _ -> {
+        return "rejected";
+      }
+      case OutcomeUnknownException _ -> {
+        return "unknown";
+      }
+      case null -> {
+        return "success";
+      }
+      default -> {
+        return failure instanceof CancellationException ? "cancelled" : "failed";
+      }
     }
-    return failure instanceof CancellationException ? "cancelled" : "failed";
   }
 
   String codeOf(@Nullable Throwable failure) {

@@ -151,10 +151,10 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
     runBytes = 0;
     runTaken = null;
     try {
-      var unused = channel.write(encode(frames, bytes), promise);
+      var _ = channel.write(encode(frames, bytes), promise);
     } catch (IOException | RuntimeException | Error e) { // no later frame may follow a gap
       channel.pipeline().fireExceptionCaught(e);
-      var unused = channel.close();
+      var _ = channel.close();
       if (!promise.isVoid()) { // that would report it again
         promise.tryFailure(e);
       }
@@ -199,7 +199,7 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
     }
     isEnded = true;
     flush();
-    var unused = channel.close();
+    var _ = channel.close();
     return true;
   }
 }

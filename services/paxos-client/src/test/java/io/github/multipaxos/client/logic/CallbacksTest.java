@@ -37,11 +37,10 @@ class CallbacksTest {
   @Test
   void runsQuickCallbacksOnOneThreadAndThenKeepsNoTimer() {
     for (int i = 0; i < 1000; i++) {
-      callbacks.execute(
-          () -> {
-            seen.add(Thread.currentThread().isInterrupted() ? 1 : 0);
-            Thread.currentThread().interrupt();
-          });
+      callbacks.execute(() -> {
+        seen.add(Thread.currentThread().isInterrupted() ? 1 : 0);
+        Thread.currentThread().interrupt();
+      });
     }
 
     threads.remove().run();
@@ -54,19 +53,18 @@ class CallbacksTest {
 
   @Test
   void leavesACallbackThatBlocksToItself() {
-    callbacks.execute(
-        () -> {
-          callbacks.execute(() -> seen.add(1));
-          clock.advance(15);
-          assertThat(threads).isEmpty();
-          clock.advance(1);
-          threads.remove().run();
-          threads.forEach(Runnable::run);
-          threads.clear();
-          callbacks.execute(() -> seen.add(2));
-          threads.remove().run(); // without a second wait
-          seen.add(3);
-        });
+    callbacks.execute(() -> {
+      callbacks.execute(() -> seen.add(1));
+      clock.advance(15);
+      assertThat(threads).isEmpty();
+      clock.advance(1);
+      threads.remove().run();
+      threads.forEach(Runnable::run);
+      threads.clear();
+      callbacks.execute(() -> seen.add(2));
+      threads.remove().run(); // without a second wait
+      seen.add(3);
+    });
 
     threads.remove().run();
 
@@ -175,13 +173,13 @@ class CallbacksTest {
         .reply(new SessionReply.Opened<>(WithFakeLink.ID, 10_000, 32));
     Runnable next =
         () -> {
-          var unused = client.exec("next");
+          var _ = client.exec("next");
           seen.add(link.pending(SessionCommand.Exec.class).size());
         };
 
     for (int count : List.of(1, 3)) {
       for (int i = 0; i < count; i++) {
-        var unused = client.exec("first").thenRun(next);
+        var _ = client.exec("first").thenRun(next);
       }
       link.pending(SessionCommand.Exec.class)
           .forEach(it -> it.reply(new SessionReply.Applied<>("done")));
@@ -201,11 +199,10 @@ class CallbacksTest {
     PaxosClient<String, String, String> client =
         LinkedClient.start(link, ClientOptions.defaults(), clock, () -> 1);
     for (int i = 0; i < count; i++) {
-      callbacks.execute(
-          () -> {
-            var unused = client.query(Consistency.LINEARIZABLE, "next", Duration.ofMinutes(1));
-            afterAsking.run();
-          });
+      callbacks.execute(() -> {
+        var _ = client.query(Consistency.LINEARIZABLE, "next", Duration.ofMinutes(1));
+        afterAsking.run();
+      });
     }
     threads.remove().run();
   }

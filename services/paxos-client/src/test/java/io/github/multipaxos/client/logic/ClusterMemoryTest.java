@@ -34,7 +34,7 @@ class ClusterMemoryTest {
 
     assertThat(memory.judge(name, id, slot, clock.nanos())).isEqualTo(atOnce);
     clock.advance(3000);
-    var unused = memory.judge(name, id, slot, clock.nanos());
+    var _ = memory.judge(name, id, slot, clock.nanos());
     clock.advance(1000);
     assertThat(memory.judge(name, id, slot, clock.nanos())).isEqualTo(later);
   }

@@ -16,7 +16,7 @@ class CommandKindsTest extends WithFakeLink {
   private void add(int count, Object command) {
     var any = (PaxosClient<Object, ?, ?>) (PaxosClient<?, ?, ?>) client;
     for (int i = 0; i < count; i++) {
-      var unused = any.exec(command);
+      var _ = any.exec(command);
     }
   }
 

@@ -95,7 +95,7 @@ final class FakeLink implements Link<String, String, String> {
   private <T> CompletableFuture<T> within(Duration timeout) {
     CompletableFuture<T> result = new CompletableFuture<>();
     Registration timer = clock.after(timeout.toNanos(), () -> result.completeExceptionally(lost()));
-    var unused = result.whenComplete((value, failure) -> timer.close());
+    var _ = result.whenComplete((value, failure) -> timer.close());
     return result;
   }
 

@@ -41,7 +41,7 @@ class HeldCommandsTest {
         new HeldCommands<byte[]>(
             it -> it.length > 0 ? Bytes.wrap(it) : Bytes.utf8("call " + calls.incrementAndGet()),
             it -> it);
-    var unused = salted.hold(new byte[(int) HeldCommands.MAX_WAITING_BYTES]);
+    var _ = salted.hold(new byte[(int) HeldCommands.MAX_WAITING_BYTES]);
 
     assertThat(salted.hold(new byte[0]).encoded().toUtf8()).isEqualTo("call 1");
   }

@@ -49,7 +49,7 @@ class LiveSessionTest extends WithFakeLink {
   void countsACommandAsARenewal() {
     open();
     clock.advance(3000);
-    var unused = client.exec("a");
+    var _ = client.exec("a");
     link.only(Exec.class).reply(new SessionReply.Applied<>("done"));
     clock.advance(3000);
 
@@ -155,10 +155,9 @@ class LiveSessionTest extends WithFakeLink {
   @Test
   void goesOnWhenAListenerThrowsOrLeaves() {
     var session = open();
-    session.onStatus(
-        status -> {
-          throw new IllegalStateException("a bug");
-        });
+    session.onStatus(status -> {
+      throw new IllegalStateException("a bug");
+    });
     session.onStatus(heard::add).close();
     session.onStatus(heard::add);
     clock.advance(SAFE_MILLIS);

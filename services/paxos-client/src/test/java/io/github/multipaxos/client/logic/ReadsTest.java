@@ -37,7 +37,7 @@ class ReadsTest extends WithFakeLink {
   @Test
   void seeTheCommandsOfTheirClient() {
     open();
-    var unused = client.exec("a");
+    var _ = client.exec("a");
     link.only(Exec.class).result().complete(new SessionResponse<>(20, new Applied<>("done")));
 
     assertThat(localRead(19)).isNotDone();

@@ -228,7 +228,7 @@ class ResumingWatchTest extends WithFakeLink {
   @Test
   void getsAGapIfItBeginsWithASlotOfTheFormerCluster() {
     link.onOtherCluster.run();
-    var unused = client.query("q");
+    var _ = client.query("q");
     link.lastQuery().answer(5);
 
     assertThat(watch(100).signals).containsExactly(new Update.Gap<>(0), COMPLETED);

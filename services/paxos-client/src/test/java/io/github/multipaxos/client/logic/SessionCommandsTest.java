@@ -73,7 +73,7 @@ class SessionCommandsTest extends WithFakeLink {
   void neverSendsACommandThatTimedOutOrWasCancelledWhileItWaited() {
     var timedOut = client.exec("a", Duration.ofMillis(100));
     client.exec("b").cancel(false);
-    var unused = client.exec("c");
+    var _ = client.exec("c");
     clock.advance(100);
     open();
 
@@ -90,7 +90,7 @@ class SessionCommandsTest extends WithFakeLink {
   @Test
   void waitsAsLongAsTheMemberAsks() {
     open();
-    var unused = client.exec("a");
+    var _ = client.exec("a");
     link.only(Exec.class)
         .fail(new RejectedException(ErrorCodes.OVERLOADED, "busy", Duration.ofSeconds(1)));
 
@@ -121,7 +121,7 @@ class SessionCommandsTest extends WithFakeLink {
   void showsTheMemberAllItsTimeIfTheLinkNoticesALoss() {
     link.noticesLoss = true;
     open();
-    var unused = client.exec("a", Duration.ofSeconds(8));
+    var _ = client.exec("a", Duration.ofSeconds(8));
     var first = link.only(Exec.class);
 
     clock.advance(7999);
@@ -135,7 +135,7 @@ class SessionCommandsTest extends WithFakeLink {
     open();
     var result = client.exec("a", MINUTE);
 
-    var unused = client.closeAsync();
+    var _ = client.closeAsync();
     clock.advance(5000);
 
     assertThat(unknownCodeOf(result)).isEqualTo(ErrorCodes.STOPPED);
@@ -145,7 +145,7 @@ class SessionCommandsTest extends WithFakeLink {
   void sendsAnUrgentCommandInItsTurn() {
     open();
     execMany(WINDOW + 1);
-    var unused = client.exec("urgent");
+    var _ = client.exec("urgent");
 
     link.pending(Exec.class).forEach(it -> it.reply(new Applied<>("done")));
 

@@ -81,7 +81,7 @@ class TracedCallTest extends WithFakeLink {
 
   @Test
   void coversTheSessionAndTheViewsOfAClientButNoRenewal() {
-    var unused = client.session().exec("c", MINUTE);
+    var _ = client.session().exec("c", MINUTE);
     link.only(Exec.class).reply(new Applied<>("done"));
     var unusedOfView = client.on(Runnable::run).exec("c");
     link.only(Exec.class).reply(new Applied<>("done"));
@@ -138,7 +138,7 @@ class TracedCallTest extends WithFakeLink {
     var call = within(ann, () -> client.exec("c"));
     var seen = seenByCallback(call);
 
-    var unused = call.orTimeout(1, TimeUnit.NANOSECONDS);
+    var _ = call.orTimeout(1, TimeUnit.NANOSECONDS);
 
     assertThat(seen.join()).isSameAs(ann);
   }
@@ -173,7 +173,7 @@ class TracedCallTest extends WithFakeLink {
   @Test
   void tellsARejectionFromAnUnknownOutcome() {
     failQuery(rejected(ErrorCodes.TOO_LARGE));
-    var unused = client.exec("c");
+    var _ = client.exec("c");
     link.only(Exec.class).reply(new SessionReply.ResultDropped<>());
 
     assertThat(recorder.spans())
@@ -183,14 +183,14 @@ class TracedCallTest extends WithFakeLink {
   }
 
   private void failQuery(Throwable failure) {
-    var unused = client.query("q");
+    var _ = client.query("q");
     link.lastQuery().result().completeExceptionally(failure);
   }
 
   @Test
   void withdrawsACommandThatIsCancelledWhileItWaits() {
     for (int i = 0; i < WINDOW; i++) {
-      var unused = client.exec("sent");
+      var _ = client.exec("sent");
     }
 
     client.exec("waiting").cancel(false);

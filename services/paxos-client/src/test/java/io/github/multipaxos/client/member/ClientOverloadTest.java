@@ -100,19 +100,18 @@ class ClientOverloadTest {
     void add(CompletableFuture<?> request) {
       int number = numbered;
       offered++;
-      var unused =
-          request.whenComplete(
-              (result, failure) -> {
-                if (failure == null) {
-                  done++;
-                } else if (failure instanceof RejectedException it
-                    && it.code().equals(ErrorCodes.OVERLOADED)) {
-                  shed++;
-                  rejected.set(number);
-                } else {
-                  other++;
-                }
-              });
+      var _ =
+          request.whenComplete((result, failure) -> {
+            if (failure == null) {
+              done++;
+            } else if (failure instanceof RejectedException it
+                && it.code().equals(ErrorCodes.OVERLOADED)) {
+              shed++;
+              rejected.set(number);
+            } else {
+              other++;
+            }
+          });
     }
   }
 
@@ -215,7 +214,7 @@ class ClientOverloadTest {
     var idle = client(2);
     var clients = clients(100, 2);
     for (int i = 0; i < 3200; i++) {
-      var unused = exec(clients.get(i % 100), ofSeconds(60));
+      var _ = exec(clients.get(i % 100), ofSeconds(60));
       var unusedQuery = clients.get(i % 100).query(1L);
     }
     driver.advance(ofSeconds(2));

@@ -37,7 +37,7 @@ class PulseTest {
   void showsNoClientTheErrorThatHasStoppedTheMember() throws IOException {
     try (PaxosNode<String, String> node =
         ClusterFixture.alone(PaxosNode.builder(new Throwing(), Codec.strings())).start()) {
-      var unused = node.propose("card 4711", MINUTE);
+      var _ = node.propose("card 4711", MINUTE);
       await().atMost(MINUTE).until(() -> node.details().failure().isPresent());
 
       assertThat(node.details().failure().orElseThrow()).contains("/ by zero");

@@ -94,7 +94,7 @@ class RefilledArraysTest {
     byte[] refilled = new byte[1];
     for (int number : NUMBERS) {
       refilled[0] = (byte) number;
-      var unused = cluster.node(1).propose(refilled);
+      var _ = cluster.node(1).propose(refilled);
     }
     cluster.advance(Duration.ofSeconds(1));
 
@@ -105,7 +105,7 @@ class RefilledArraysTest {
   @MethodSource("codecs")
   void aRetryGetsTheResultAsItWasReturned(Codec<byte[]> codec) {
     var sessions = new SessionMachine<>(new Echo(), codec, SessionLimits.defaults());
-    var unused = sessions.apply(new SessionCommand.Open<>(1000), new Moment(1, 0));
+    var _ = sessions.apply(new SessionCommand.Open<>(1000), new Moment(1, 0));
 
     exec(sessions, 1)[0] = -1;
     exec(sessions, 2)[0] = -1;

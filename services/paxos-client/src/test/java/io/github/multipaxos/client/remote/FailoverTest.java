@@ -107,7 +107,7 @@ class FailoverTest {
     var local = site.own(member.client(options.withTtl(Duration.ofMinutes(5))));
     get(local.exec("add", Site.LONG));
 
-    var unused = local.exec("block", Site.LONG);
+    var _ = local.exec("block", Site.LONG);
     moveTheClockOfSessions(member, 9);
     var notTaken = session.exec("add", Duration.ofSeconds(3));
     moveTheClockOfSessions(member, 3);
@@ -124,7 +124,7 @@ class FailoverTest {
   private void moveTheClockOfSessions(Endpoint<String, String, String> member, int seconds)
       throws InterruptedException {
     for (int i = 0; i < 5 * seconds; i++) {
-      var unused = site.own(member.client()).session();
+      var _ = site.own(member.client()).session();
       Thread.sleep(200);
     }
   }
@@ -205,29 +205,26 @@ class FailoverTest {
         site.own(
             Site.to()
                 .seeds("127.0.0.1:" + down.port() + ",gone.test:7101")
-                .lookup(
-                    host -> {
-                      if (host.equals("gone.test")) {
-                        throw new UnknownHostException(host);
-                      }
-                      return InetAddress.getAllByName(host);
-                    })
+                .lookup(host -> {
+                  if (host.equals("gone.test")) {
+                    throw new UnknownHostException(host);
+                  }
+                  return InetAddress.getAllByName(host);
+                })
                 .start());
     Duration brief = Duration.ofMillis(100);
 
     await()
         .atMost(Site.LONG)
-        .untilAsserted(
-            () -> {
-              for (var call :
-                  List.of(
-                      client.exec("add", brief), client.query(Consistency.LOCAL, "get", brief))) {
-                assertThat(failure(call))
-                    .isInstanceOf(RejectedException.class)
-                    .hasMessageContaining(down.port() + " (cannot connect")
-                    .hasMessageContaining("gone.test:7101 (unknown host)");
-              }
-            });
+        .untilAsserted(() -> {
+          for (var call :
+              List.of(client.exec("add", brief), client.query(Consistency.LOCAL, "get", brief))) {
+            assertThat(failure(call))
+                .isInstanceOf(RejectedException.class)
+                .hasMessageContaining(down.port() + " (cannot connect")
+                .hasMessageContaining("gone.test:7101 (unknown host)");
+          }
+        });
   }
 
   @Test
@@ -276,10 +273,9 @@ class FailoverTest {
       until(() -> where(mover).equals("" + target));
       get(mover.exec("add"));
       assertThat(watcher.events()).containsExactly("" + ++added);
-      until(
-          () ->
-              servers.get(target - 1).watches() == 1
-                  && servers.stream().mapToInt(ClientServer::connections).sum() == 2);
+      until(() ->
+          servers.get(target - 1).watches() == 1
+              && servers.stream().mapToInt(ClientServer::connections).sum() == 2);
     }
     assertThat(where(stayer)).isEqualTo(stay);
   }
@@ -311,11 +307,10 @@ class FailoverTest {
 
     members.get(1).close();
 
-    until(
-        () ->
-            failure(client.query(Consistency.LINEARIZABLE, "get", Duration.ofMillis(200)))
-                .getMessage()
-                .contains("the member cannot serve"));
+    until(() ->
+        failure(client.query(Consistency.LINEARIZABLE, "get", Duration.ofMillis(200)))
+            .getMessage()
+            .contains("the member cannot serve"));
     assertThat(site.raw(server).greet("", "").getGoodbye().getReason()).isEqualTo("NO_QUORUM");
   }
 

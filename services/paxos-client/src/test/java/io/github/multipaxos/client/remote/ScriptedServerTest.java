@@ -119,11 +119,10 @@ class ScriptedServerTest {
     var patient = client.exec("add", Duration.ofHours(1));
     var later = client.exec("add", Duration.ofMillis(600));
     var sooner = client.exec("add", Duration.ofMillis(300));
-    Site.until(
-        () -> {
-          server.send(Wire.ToClient.newBuilder().setPing(Protocol.EMPTY));
-          return sooner.isCompletedExceptionally() && later.isCompletedExceptionally();
-        });
+    Site.until(() -> {
+      server.send(Wire.ToClient.newBuilder().setPing(Protocol.EMPTY));
+      return sooner.isCompletedExceptionally() && later.isCompletedExceptionally();
+    });
 
     assertThat(patient).isNotDone();
   }
@@ -213,7 +212,7 @@ class ScriptedServerTest {
     Watcher watcher = Watcher.of(client, "count", Long.MAX_VALUE);
     server.await(Wire.ToServer::hasWatch);
 
-    var unused = client.query("get");
+    var _ = client.query("get");
     server.answer(5);
 
     assertThat(watcher.next()).isInstanceOf(Update.Gap.class);

@@ -47,7 +47,7 @@ final class CacheMaps {
       return false; // a read of another class may load or count
     }
     Object first = map.keySet().iterator().next();
-    var unused = map.get(first);
+    var _ = map.get(first);
     if (Objects.equals(first, map.keySet().iterator().next())) {
       return false;
     }

@@ -78,7 +78,7 @@ public final class CborCaptures<T> implements CborSnapshots<T> {
         throw e.getCause();
       }
       if (isReadBack) { // what it returns is only warned of
-        var unused = new StateSample(this, captured, path).readBack();
+        var _ = new StateSample(this, captured, path).readBack();
       }
     };
   }

@@ -82,14 +82,13 @@ final class CollectionCopies {
       return whole;
     }
     Collection<Object> copy;
-    if (values instanceof SortedSet<?> set) {
-      copy = new TreeSet<>((Comparator<Object>) set.comparator());
-    } else if (values instanceof PriorityQueue<?> queue) {
-      copy = new PriorityQueue<>((Comparator<Object>) queue.comparator());
-    } else if (values instanceof Set) {
-      copy = new LinkedHashSet<>();
-    } else {
-      copy = values instanceof Queue ? new LinkedList<>() : new ArrayList<>(elements.length);
+    switch (values) {
+      case SortedSet<?> set -> copy = new TreeSet<>((Comparator<Object>) set.comparator());
+      case PriorityQueue<?> queue ->
+          copy = new PriorityQueue<>((Comparator<Object>) queue.comparator());
+      case Set<?> _ -> copy = new LinkedHashSet<>();
+      default ->
+          copy = values instanceof Queue ? new LinkedList<>() : new ArrayList<>(elements.length);
     }
     return ofClass(values, copy, it -> Collections.addAll(it, elements));
   }

@@ -81,14 +81,20 @@ record Declared(
   }
 
   static Class<?> erased(Type type) {
-    if (type instanceof ParameterizedType generic) {
-      return (Class<?>) generic.getRawType();
-    } else if (type instanceof GenericArrayType array) {
-      return erased(array.getGenericComponentType()).arrayType();
-    } else if (type instanceof WildcardType wildcard) {
-      return erased(wildcard.getUpperBounds()[0]);
+    switch (type) {
+      case ParameterizedType generic -> {
+        return (Class<?>) generic.getRawType();
+      }
+      case GenericArrayType array -> {
+        return erased(array.getGenericComponentType()).arrayType();
+      }
+      case WildcardType wildcard -> {
+        return erased(wildcard.getUpperBounds()[0]);
+      }
+      default -> {
+        return type instanceof TypeVariable<?> it ? erased(it.getBounds()[0]) : (Class<?>) type;
+      }
     }
-    return type instanceof TypeVariable<?> it ? erased(it.getBounds()[0]) : (Class<?>) type;
   }
 
   Declared nullable() {

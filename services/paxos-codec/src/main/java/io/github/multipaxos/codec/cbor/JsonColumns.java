@@ -31,14 +31,13 @@ final class JsonColumns {
       }
       shape
           .fields()
-          .forEach(
-              it ->
-                  fields.computeIfAbsent(it.getKey(), any -> new ArrayList<>()).add(it.getValue()));
+          .forEach(it ->
+              fields.computeIfAbsent(it.getKey(), any -> new ArrayList<>()).add(it.getValue()));
     }
     List<List<String>> columns = new ArrayList<>();
     fields.forEach(
         (name, all) -> columns.addAll(of(joined(path, List.of(name)), all, joined(outer, shapes))));
-    return columns;
+    return List.copyOf(columns);
   }
 
   private static <T> List<T> joined(List<T> first, List<T> second) {

@@ -137,16 +137,23 @@ final class JsonPath {
   }
 
   private static String kindOf(@Nullable Object tree) {
-    if (tree == null) {
-      return "null";
-    } else if (tree instanceof Map) {
-      return "an object";
-    } else if (tree instanceof List) {
-      return "an array";
-    } else if (tree instanceof Number) {
-      return "a number";
+    switch (tree) {
+      case Map<?, ?> _ -> {
+        return "an object";
+      }
+      case List<?> _ -> {
+        return "an array";
+      }
+      case Number _ -> {
+        return "a number";
+      }
+      case null -> {
+        return "null";
+      }
+      default -> {
+        return tree instanceof Boolean ? "a boolean" : "a string";
+      }
     }
-    return tree instanceof Boolean ? "a boolean" : "a string";
   }
 
   @Override

@@ -31,7 +31,7 @@ final class OrderMarks {
 
   private boolean findsMark() {
     while (position < in.length && !isAtMark()) {
-      var unused = skipHead();
+      var _ = skipHead();
     }
     return position < in.length;
   }

@@ -178,21 +178,18 @@ final class PlainValues {
     in.end();
     if (type != null) {
       type.defaults()
-          .forEach(
-              (name, hex) -> {
-                if (!fields.containsKey(escaped(shown(type, name)))
-                    && !part(type, name).equals(Secrets.LABEL)) {
-                  fields.put(
-                      escaped(shown(type, name)), readDefault(part(type, name), hex, in.path()));
-                }
-              });
-      // Neither the presence nor the position of a secret tells whether it is stored.
-      type.parts.forEach(
-          (name, label) -> {
-            if (label.equals(Secrets.LABEL)) {
-              fields.put(escaped(shown(type, name)), Secrets.MASK);
+          .forEach((name, hex) -> {
+            if (!fields.containsKey(escaped(shown(type, name)))
+                && !part(type, name).equals(Secrets.LABEL)) {
+              fields.put(escaped(shown(type, name)), readDefault(part(type, name), hex, in.path()));
             }
           });
+      // Neither the presence nor the position of a secret tells whether it is stored.
+      type.parts.forEach((name, label) -> {
+        if (label.equals(Secrets.LABEL)) {
+          fields.put(escaped(shown(type, name)), Secrets.MASK);
+        }
+      });
     }
     fields.keySet().forEach(this::measure);
     return fields;
@@ -261,27 +258,39 @@ final class PlainValues {
   }
 
   static Object plain(Object scalar) {
-    if (scalar instanceof Boolean) {
-      return scalar;
-    } else if (scalar instanceof Double || scalar instanceof Float) {
-      return Double.isFinite(((Number) scalar).doubleValue()) ? scalar : marked("$float", scalar);
-    } else if (scalar instanceof BigDecimal) {
-      return marked("$decimal", scalar);
-    } else if (scalar instanceof BigInteger) {
-      return marked("$integer", scalar);
-    } else if (scalar instanceof Number number) {
-      long whole = number.longValue();
-      return whole >= -MAX_EXACT && whole <= MAX_EXACT ? whole : marked("$integer", whole);
-    } else if (scalar instanceof byte[] bytes) {
-      return marked("$bytes", HexFormat.of().formatHex(bytes));
-    } else if (scalar instanceof Bytes bytes) {
-      return plain(bytes.toArray());
-    } else if (scalar instanceof BitSet bits) {
-      return plain(bits.toByteArray());
-    } else if (scalar instanceof Date date) {
-      return date.toInstant().toString();
+    switch (scalar) {
+      case Boolean _ -> {
+        return scalar;
+      }
+      case Double _, Float _ -> {
+        return Double.isFinite(((Number) scalar).doubleValue()) ? scalar : marked("$float", scalar);
+      }
+      case BigDecimal _ -> {
+        return marked("$decimal", scalar);
+      }
+      case BigInteger _ -> {
+        return marked("$integer", scalar);
+      }
+      case Number number -> {
+        long whole = number.longValue();
+        return whole >= -MAX_EXACT && whole <= MAX_EXACT ? whole : marked("$integer", whole);
+      }
+      case byte[] bytes -> {
+        return marked("$bytes", HexFormat.of().formatHex(bytes));
+      }
+      case Bytes bytes -> {
+        return plain(bytes.toArray());
+      }
+      case BitSet bits -> {
+        return plain(bits.toByteArray());
+      }
+      case Date date -> {
+        return date.toInstant().toString();
+      }
+      default -> {
+        return scalar instanceof Locale locale ? locale.toLanguageTag() : scalar.toString();
+      }
     }
-    return scalar instanceof Locale locale ? locale.toLanguageTag() : scalar.toString();
   }
 
   /**

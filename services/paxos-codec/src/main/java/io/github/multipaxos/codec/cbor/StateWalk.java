@@ -148,19 +148,28 @@ final class StateWalk implements StoredType.Parts {
   }
 
   private static long bytes(Object value) {
-    if (value instanceof String text) {
-      return text.length();
-    } else if (value instanceof Bytes bytes) {
-      return bytes.size();
-    } else if (value instanceof byte[] bytes) {
-      return bytes.length;
-    } else if (value instanceof Timers<?> timers) {
-      return (long) timers.size() * ENTRY_BYTES;
-    } else if (value instanceof BitSet bits) {
-      return bits.length() / Byte.SIZE;
-    } else if (value instanceof BigInteger number) {
-      return number.bitLength() / Byte.SIZE;
+    switch (value) {
+      case String text -> {
+        return text.length();
+      }
+      case Bytes bytes -> {
+        return bytes.size();
+      }
+      case byte[] bytes -> {
+        return bytes.length;
+      }
+      case Timers<?> timers -> {
+        return (long) timers.size() * ENTRY_BYTES;
+      }
+      case BitSet bits -> {
+        return bits.length() / Byte.SIZE;
+      }
+      case BigInteger number -> {
+        return number.bitLength() / Byte.SIZE;
+      }
+      default -> {
+        return value.getClass().isArray() ? (long) Array.getLength(value) * Long.BYTES : 0;
+      }
     }
-    return value.getClass().isArray() ? (long) Array.getLength(value) * Long.BYTES : 0;
   }
 }

@@ -40,32 +40,30 @@ final class SortBytes {
   /** Adds a key that is no record. */
   @SuppressWarnings("EnumOrdinal") // that is the natural order of constants
   void add(Object key) {
-    if (key instanceof String text) {
-      addUnits(text);
-      bytes[size++] = 0;
-    } else if (key instanceof Long number) {
-      addNumber(number);
-    } else if (key instanceof Integer number) {
-      addNumber(number);
-    } else if (key instanceof UUID id) {
-      addNumber(id.getMostSignificantBits());
-      addNumber(id.getLeastSignificantBits());
-    } else if (key instanceof Instant time) {
-      addNumber(time.getEpochSecond());
-      addNumber(time.getNano());
-    } else if (key instanceof LocalDate day) {
-      addNumber(day.toEpochDay());
-    } else if (key instanceof LocalDateTime time) {
-      addNumber(time.toLocalDate().toEpochDay());
-      addNumber(time.toLocalTime().toNanoOfDay());
-    } else if (key instanceof YearMonth month) {
-      addNumber(12L * month.getYear() + month.getMonthValue());
-    } else if (key instanceof BigDecimal decimal) {
-      addDecimal(decimal.stripTrailingZeros());
-    } else if (key instanceof Enum<?> constant) {
-      addNumber(constant.ordinal());
-    } else {
-      addNumber((Boolean) key ? 1 : 0);
+    switch (key) {
+      case String text -> {
+        addUnits(text);
+        bytes[size++] = 0;
+      }
+      case Long number -> addNumber(number);
+      case Integer number -> addNumber(number);
+      case UUID id -> {
+        addNumber(id.getMostSignificantBits());
+        addNumber(id.getLeastSignificantBits());
+      }
+      case Instant time -> {
+        addNumber(time.getEpochSecond());
+        addNumber(time.getNano());
+      }
+      case LocalDate day -> addNumber(day.toEpochDay());
+      case LocalDateTime time -> {
+        addNumber(time.toLocalDate().toEpochDay());
+        addNumber(time.toLocalTime().toNanoOfDay());
+      }
+      case YearMonth month -> addNumber(12L * month.getYear() + month.getMonthValue());
+      case BigDecimal decimal -> addDecimal(decimal.stripTrailingZeros());
+      case Enum<?> constant -> addNumber(constant.ordinal());
+      default -> addNumber((Boolean) key ? 1 : 0);
     }
   }
 

@@ -106,7 +106,7 @@ public final class ParticipantCommand<C> {
         Function<ByteBuffer, Optional<String>> check = commands.checkAgainst(names);
         // Decodes each command of the application to what the other member cannot read of it.
         Codec<ParticipantCommand<Optional<String>>> checking =
-            codec(Codec.of(unused -> new byte[0], check));
+            codec(Codec.of(_ -> new byte[0], check));
         return bytes ->
             checking.decode(bytes).commands.stream().flatMap(Optional::stream).findFirst();
       }

@@ -59,7 +59,7 @@ final class Replies {
         return codec(results.withNulls());
       }
 
-      /** Sessions derive their digest version from these. */
+      /* Sessions derive their digest version from these. */
       @Override
       public Set<String> names() {
         return results.names();

@@ -61,7 +61,7 @@ final class Bank
   }
 
   void deposit(String account, long amount) {
-    var unused = propose(ParticipantCommand.of(new Change(account, amount)), PATIENCE).join();
+    var _ = propose(ParticipantCommand.of(new Change(account, amount)), PATIENCE).join();
   }
 
   /** Returns the balance, on which all replicas must agree. */

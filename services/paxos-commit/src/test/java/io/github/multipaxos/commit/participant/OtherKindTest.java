@@ -104,8 +104,7 @@ class OtherKindTest {
     }
   }
 
-  private record Kind(
-      String name, Supplier<StateMachine<?, ?>> machine, Codec<?> codec, Object command) {
+  record Kind(String name, Supplier<StateMachine<?, ?>> machine, Codec<?> codec, Object command) {
 
     /** Returns a kind that has the same data, but records none and states none. */
     Kind hidden() {
@@ -209,7 +208,7 @@ class OtherKindTest {
     start(3, started);
     var early = cluster.node(3).propose(started.command);
 
-    var unused = cluster.node(1).changeMembers(to -> to.addLearner(3, "memory:3"));
+    var _ = cluster.node(1).changeMembers(to -> to.addLearner(3, "memory:3"));
     cluster.advance(Duration.ofMinutes(1));
 
     assertThat(early).isCompletedExceptionally();
@@ -226,7 +225,7 @@ class OtherKindTest {
     cluster.start(2, PaxosNode.witness());
     cluster.node(1).changeMembers(to -> to.addWitness(2, "memory:2")).join();
     start(3, PLAIN);
-    var unused = cluster.node(1).changeMembers(to -> to.addLearner(3, "memory:3"));
+    var _ = cluster.node(1).changeMembers(to -> to.addLearner(3, "memory:3"));
     var early = cluster.node(3).propose(PLAIN.command);
 
     cluster.advance(Duration.ofMinutes(1));

@@ -88,7 +88,7 @@ public final class CoordinationService {
         return message.toByteArray();
       }
 
-      /** Leaves out the names and the values, which may be secrets. */
+      /* Leaves out the names and the values, which may be secrets. */
       @Override
       public String describe(T message) {
         return message instanceof Request request

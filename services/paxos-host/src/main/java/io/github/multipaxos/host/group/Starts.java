@@ -108,7 +108,7 @@ public final class Starts {
     if (HostDirectory.hasLog(path)) {
       Identity old = StoredReplica.in(path, false).identity();
       if (exchange.isOf(old) && !exchange.isRemoved()) {
-        var unused = discardIfEmpty(group);
+        var _ = discardIfEmpty(group);
       } else if (exchange.isOf(old)
           && options.fleet().isEmpty()
           && (exchange.hadState() || StoredReplica.clusterIdIn(path).isEmpty())) {

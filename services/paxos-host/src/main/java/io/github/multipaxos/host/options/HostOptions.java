@@ -259,13 +259,13 @@ public record HostOptions(
     }
     settings.refuse(key -> key.equals("lost"), "needs a group, as in groups.orders.lost");
     check(GroupNames.MAIN);
-    var unused = sharedConfig();
+    var _ = sharedConfig();
   }
 
   public void check(String group) {
     Settings own = own(group);
     firstMembersOf(group).ifPresent(HostOptions::requireHosts);
-    var unused =
+    var _ =
         List.of(
             directoryOf(group),
             clusterOf(group),

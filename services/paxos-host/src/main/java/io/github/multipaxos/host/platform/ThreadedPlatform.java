@@ -160,7 +160,7 @@ public final class ThreadedPlatform implements Platform {
   @Override
   public void repeat(Duration period, Runnable task) {
     long nanos = period.toNanos();
-    var unused = threads.timer().scheduleWithFixedDelay(task, nanos, nanos, TimeUnit.NANOSECONDS);
+    var _ = threads.timer().scheduleWithFixedDelay(task, nanos, nanos, TimeUnit.NANOSECONDS);
   }
 
   @Override

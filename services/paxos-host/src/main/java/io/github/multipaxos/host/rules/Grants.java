@@ -171,11 +171,10 @@ public final class Grants {
             earlier.stream().filter(it -> !members.all(Kind.LEAVING).contains(it)).findFirst();
         String address = addresses.apply(host);
         edit =
-            edit.andThen(
-                to ->
-                    old.ifPresentOrElse(
-                        it -> to.replace(it.value(), next.value(), address),
-                        () -> to.add(next.value(), address)));
+            edit.andThen(to ->
+                old.ifPresentOrElse(
+                    it -> to.replace(it.value(), next.value(), address),
+                    () -> to.add(next.value(), address)));
       }
     }
     if (grants.isEmpty()) {
@@ -227,7 +226,7 @@ public final class Grants {
     List<NodeId> gone =
         members.members().keySet().stream()
             .filter(it -> ReplicaIds.hostOf(it) > size && lasts(silentSince, it, SHRINK_NANOS, now))
-            .sorted(Comparator.comparing(ReplicaIds::hostOf).reversed())
+            .sorted(Comparator.comparingInt(ReplicaIds::hostOf).reversed())
             .limit(Math.max(0, members.members().size() - LEAST_VOTERS))
             .toList();
     // The size may be outdated, and those that answer from above it may be about to stop.

@@ -137,17 +137,16 @@ public final class HostHandle implements PaxosHost {
         nodes.values().stream()
             .map(it -> it.whenReady().exceptionally(stop -> null))
             .toArray(CompletableFuture<?>[]::new);
-    var unused =
+    var _ =
         CompletableFuture.allOf(each)
-            .thenRun(
-                () ->
-                    running
-                        .obstacle()
-                        .ifPresentOrElse(
-                            why ->
-                                ready.completeExceptionally(
-                                    new RejectedException(ErrorCodes.STOPPED, why)),
-                            () -> ready.complete(null)));
+            .thenRun(() ->
+                running
+                    .obstacle()
+                    .ifPresentOrElse(
+                        why ->
+                            ready.completeExceptionally(
+                                new RejectedException(ErrorCodes.STOPPED, why)),
+                        () -> ready.complete(null)));
     return ready;
   }
 

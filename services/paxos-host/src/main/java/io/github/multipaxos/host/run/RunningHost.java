@@ -202,12 +202,11 @@ final class RunningHost implements HostedGroup.Host {
     return nodes.entrySet().stream()
         .findFirst()
         .filter(it -> !isServing || HostOptions.isMain(it.getKey()))
-        .flatMap(
-            it ->
-                NodeHandle.of(it.getValue())
-                    .status()
-                    .failure()
-                    .map(why -> "the group '" + it.getKey() + "' has stopped: " + why));
+        .flatMap(it ->
+            NodeHandle.of(it.getValue())
+                .status()
+                .failure()
+                .map(why -> "the group '" + it.getKey() + "' has stopped: " + why));
   }
 
   /** Returns why the host cannot become ready. */
@@ -243,14 +242,13 @@ final class RunningHost implements HostedGroup.Host {
       if (earlier != null) {
         platform
             .changes()
-            .execute(
-                () ->
-                    earlier.abandon(
-                        ErrorCodes.MEMBERS_CHANGED, "another change was requested on this host"));
+            .execute(() ->
+                earlier.abandon(
+                    ErrorCodes.MEMBERS_CHANGED, "another change was requested on this host"));
       }
       result = next.start(platform.changes());
     }
-    var unused = result.whenComplete((done, failed) -> forget(next));
+    var _ = result.whenComplete((done, failed) -> forget(next));
     return result;
   }
 

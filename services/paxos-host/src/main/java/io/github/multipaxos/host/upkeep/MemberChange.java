@@ -185,19 +185,18 @@ public final class MemberChange {
     Iterator<NodeId> leaving = begun.all(Kind.LEAVING).iterator();
     begun
         .members()
-        .forEach(
-            (replica, member) -> {
-              int host = ReplicaIds.hostOf(replica);
-              if (member.kind() != Kind.JOINING) {
-                return;
-              } else if (leaving.hasNext()) {
-                to.replace(ReplicaIds.hostOf(leaving.next()), host, member.address());
-              } else if (member.isWitness()) {
-                to.addWitness(host, member.address());
-              } else {
-                to.add(host, member.address());
-              }
-            });
+        .forEach((replica, member) -> {
+          int host = ReplicaIds.hostOf(replica);
+          if (member.kind() != Kind.JOINING) {
+            return;
+          } else if (leaving.hasNext()) {
+            to.replace(ReplicaIds.hostOf(leaving.next()), host, member.address());
+          } else if (member.isWitness()) {
+            to.addWitness(host, member.address());
+          } else {
+            to.add(host, member.address());
+          }
+        });
     leaving.forEachRemaining(it -> to.remove(ReplicaIds.hostOf(it)));
   }
 
@@ -249,7 +248,7 @@ public final class MemberChange {
   public CompletableFuture<Void> start(Executor thread) {
     var confirmations =
         skipped.stream().map(it -> confirm(it, thread)).toArray(CompletableFuture<?>[]::new);
-    var unused = CompletableFuture.allOf(confirmations).thenRunAsync(() -> proceed(thread), thread);
+    var _ = CompletableFuture.allOf(confirmations).thenRunAsync(() -> proceed(thread), thread);
     return result;
   }
 
@@ -290,7 +289,7 @@ public final class MemberChange {
         if (waiting.isEmpty() && isAnyLeftBehind() && !staysVoter(step)) {
           throw unchanged(HELD_BACK);
         }
-        var unused =
+        var _ =
             step.node()
                 .changeMembers(step.edit())
                 .whenCompleteAsync((members, failure) -> onEnd(step, failure, thread), thread);
@@ -331,12 +330,11 @@ public final class MemberChange {
   }
 
   private void finish() {
-    leftOut.forEach(
-        (group, node) -> {
-          if (NodeHandle.of(node).status().members().lastId() > 0) {
-            failures.put(group, unchanged(STARTED_LATE));
-          }
-        });
+    leftOut.forEach((group, node) -> {
+      if (NodeHandle.of(node).status().members().lastId() > 0) {
+        failures.put(group, unchanged(STARTED_LATE));
+      }
+    });
     if (failures.isEmpty()) {
       result.complete(null);
       return;

@@ -83,10 +83,9 @@ public final class CheckedCluster<S, C, R> implements TestCluster<S, C, R> {
       return ReplicaHandle.startInTest(
           checked,
           SessionLimits.defaults(),
-          place.andThen(
-              it ->
-                  it.config(
-                      isHeld ? ReplayedNodes.WITHOUT_UPGRADES : ReplayedNodes.WITHOUT_SNAPSHOTS)));
+          place.andThen(it ->
+              it.config(
+                  isHeld ? ReplayedNodes.WITHOUT_UPGRADES : ReplayedNodes.WITHOUT_SNAPSHOTS)));
     }
 
     @Override
@@ -129,7 +128,7 @@ public final class CheckedCluster<S, C, R> implements TestCluster<S, C, R> {
           ReplicaHandle.of(replica(id)).millisToDeadline().join();
         }
       }
-      var unused =
+      var _ =
           new MigrationRehearsal(this::first, it -> ReplicaHandle.of(it).migrator())
               .run(() -> {}); // The tables are empty.
     } catch (RuntimeException | Error e) {
@@ -207,7 +206,7 @@ public final class CheckedCluster<S, C, R> implements TestCluster<S, C, R> {
 
   private static void requireTestKit() {
     try {
-      var unused = ClusterFixture.class;
+      var _ = ClusterFixture.class;
     } catch (NoClassDefFoundError e) {
       throw new IllegalStateException(
           "TestCluster needs io.github.multipaxos:paxos-testkit; add it with the scope test", e);

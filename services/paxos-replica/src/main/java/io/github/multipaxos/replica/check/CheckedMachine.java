@@ -145,7 +145,7 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
   @Override
   public void onTime(Moment at) {
     boolean isDue = machine().nextDeadlineMillis() <= at.timeMillis();
-    var unused =
+    var _ =
         check(
             "onTime()",
             isDue,
@@ -160,7 +160,7 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
 
   @Override
   public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
-    var unused =
+    var _ =
         check(
             "onSessionEnd()",
             SessionId.class,
@@ -228,9 +228,8 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
         checkIndexFunctions(each);
         difference(each)
             .or(() -> isOfLibrary ? Optional.empty() : differenceOfReplies(first, second))
-            .or(
-                () ->
-                    events.equals(published) ? Optional.empty() : Optional.of("the events differ"))
+            .or(() ->
+                events.equals(published) ? Optional.empty() : Optional.of("the events differ"))
             .ifPresent(
                 it -> report("replicas differ after " + step + ": " + it + CAUSES + hintFor(each)));
       }
@@ -285,7 +284,7 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
       return Optional.empty();
     }
     if (one != null) {
-      var unused = BoundedCodec.tryEncode(service().replies(), one, BoundedCodec.ANSWER_BYTES);
+      var _ = BoundedCodec.tryEncode(service().replies(), one, BoundedCodec.ANSWER_BYTES);
     }
     boolean hasFailed = ApplyFailure.failureOf(one) != null;
     boolean hasOtherFailed = ApplyFailure.failureOf(other) != null;

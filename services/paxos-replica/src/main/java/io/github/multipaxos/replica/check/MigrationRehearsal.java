@@ -57,13 +57,12 @@ public final class MigrationRehearsal {
     Replica<?, ?, ?> replica = replicas.get();
     return migrators
         .apply(replica)
-        .flatMap(
-            it -> {
-              ReplicaHandle.of(replica)
-                  .millisToDeadline()
-                  .join(); // It must have applied the last step.
-              return it.migrations().due(replica.node().commandVersion());
-            });
+        .flatMap(it -> {
+          ReplicaHandle.of(replica)
+              .millisToDeadline()
+              .join(); // It must have applied the last step.
+          return it.migrations().due(replica.node().commandVersion());
+        });
   }
 
   /** Fails a test that has forgotten to raise the command version, and would rehearse nothing. */
@@ -84,7 +83,7 @@ public final class MigrationRehearsal {
     int fitting = migratorOf(replica).tryStep(most, StepTrial.UNTIMED).join().rows();
     MigrationStep step = new MigrationStep(name, version, fitting);
     try {
-      var unused = ((Replica<?, Object, ?>) replica).propose(step).join();
+      var _ = ((Replica<?, Object, ?>) replica).propose(step).join();
     } catch (CompletionException e) {
       if (!Failures.codeOf(e.getCause()).equals(ErrorCodes.APPLY_FAILED)) {
         throw e;

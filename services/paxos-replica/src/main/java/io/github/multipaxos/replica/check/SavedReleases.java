@@ -86,7 +86,7 @@ public record SavedReleases<S, C, R>(
       throw new AssertionError("the log of this test cannot be replayed: " + e.summary(), e);
     }
     // A file that its own release fails would fail every later build.
-    var unused = checkOne(file, release);
+    var _ = checkOne(file, release);
     create(file, release.encode());
     warnings.accept("saved the release in " + file + "; commit that file");
     List<String> unchecked = commandsBeside(traced.succeededWhenMigrated());
@@ -153,15 +153,14 @@ public record SavedReleases<S, C, R>(
     }
     requirePassed(passed, objections);
     Set<String> doubts = new LinkedHashSet<>();
-    passed.forEach(
-        (file, it) -> {
-          covered.addAll(it.commands());
-          doubts.addAll(it.doubts());
-          if (!it.hasComparedResults()) {
-            withoutResults.add(file);
-            otherResults.addAll(it.otherResults());
-          }
-        });
+    passed.forEach((file, it) -> {
+      covered.addAll(it.commands());
+      doubts.addAll(it.doubts());
+      if (!it.hasComparedResults()) {
+        withoutResults.add(file);
+        otherResults.addAll(it.otherResults());
+      }
+    });
     doubts.forEach(warnings);
     if (withoutResults.size() == releases.size()) {
       warnings.accept(

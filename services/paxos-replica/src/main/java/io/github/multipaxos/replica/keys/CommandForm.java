@@ -33,7 +33,7 @@ public final class CommandForm {
   public static int of(ByteBuffer command, long seed) {
     CommandForm form = new CommandForm(command.slice(), seed);
     if (form.nextType() == ARRAY) {
-      var unused = form.readArgument();
+      var _ = form.readArgument();
       form.add(/* isName= */ true);
     }
     int name = (int) form.hash;

@@ -106,7 +106,7 @@ public final class IdempotencyKeys {
     try {
       if (bytes != null) {
         Object reply = BoundedCodec.decodeStored(replies, ByteBuffer.wrap(bytes));
-        var unused = reply instanceof TypedReply typed ? typed.resultOf(found.request) : reply;
+        var _ = reply instanceof TypedReply typed ? typed.resultOf(found.request) : reply;
         return reply;
       }
     } catch (OutOfMemoryError e) {

@@ -85,7 +85,7 @@ public final class ReplicaHandle<S, C, R> implements Replica<S, C, R> {
       throws IOException {
     this.served = served;
     this.host = host;
-    var unused = served.liveState(); // an initial state that cannot be stored fails here
+    var _ = served.liveState(); // an initial state that cannot be stored fails here
     Runner<S, C> runner = served.runner();
     Supplier<List<NodeWarning>> warnings =
         () -> {
@@ -205,23 +205,22 @@ public final class ReplicaHandle<S, C, R> implements Replica<S, C, R> {
   @SuppressWarnings("unchecked") // a reply that is no refusal is what apply has returned
   private CompletableFuture<R> resultOf(CompletableFuture<SessionResponse<Object>> response) {
     CompletableFuture<R> result = response.newIncompleteFuture();
-    var unused =
-        response.handle(
-            (answer, failure) -> {
-              if (failure instanceof RejectedException it && it.code().equals(ErrorCodes.INVALID)) {
-                return result.completeExceptionally(Encodings.refusalOf(it));
-              } else if (failure != null) {
-                return result.completeExceptionally(failure);
-              }
-              Object reply = ((SessionReply.Applied<Object>) answer.reply()).result();
-              if (reply instanceof UncopiedResult uncopied) {
-                return result.completeExceptionally(uncopied.failure());
-              }
-              RuntimeException refusal = ApplyFailure.failureOf(reply);
-              return refusal != null
-                  ? result.completeExceptionally(refusal)
-                  : result.complete((R) (reply instanceof Carried typed ? typed.value() : reply));
-            });
+    var _ =
+        response.handle((answer, failure) -> {
+          if (failure instanceof RejectedException it && it.code().equals(ErrorCodes.INVALID)) {
+            return result.completeExceptionally(Encodings.refusalOf(it));
+          } else if (failure != null) {
+            return result.completeExceptionally(failure);
+          }
+          Object reply = ((SessionReply.Applied<Object>) answer.reply()).result();
+          if (reply instanceof UncopiedResult uncopied) {
+            return result.completeExceptionally(uncopied.failure());
+          }
+          RuntimeException refusal = ApplyFailure.failureOf(reply);
+          return refusal != null
+              ? result.completeExceptionally(refusal)
+              : result.complete((R) (reply instanceof Carried typed ? typed.value() : reply));
+        });
     return result;
   }
 
@@ -300,7 +299,7 @@ public final class ReplicaHandle<S, C, R> implements Replica<S, C, R> {
   @Override
   @SuppressWarnings("unchecked") // service(…) checks the class
   public <E> PaxosClient<C, R, E> client(Class<E> events) {
-    var unused = served.machine().service(events);
+    var _ = served.machine().service(events);
     return (PaxosClient<C, R, E>) client();
   }
 

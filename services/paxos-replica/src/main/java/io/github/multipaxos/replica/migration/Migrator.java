@@ -228,7 +228,7 @@ public final class Migrator implements SteppedTask {
       // In an idle cluster, only a further slot makes this member lag, so that it hands over.
       if (status.role() == Role.LEADER && status.appliedSlot() == status.chosenSlot()) {
         int neverActive = 0; // So the step does nothing.
-        var unused = propose.apply(new MigrationStep(migrations.declared().get(0), neverActive, 1));
+        var _ = propose.apply(new MigrationStep(migrations.declared().get(0), neverActive, 1));
       }
       return hang;
     }
@@ -239,16 +239,15 @@ public final class Migrator implements SteppedTask {
         stall.hasLasted(due.isPresent(), status.role() == Role.LEADER, isBehind, watch.steps());
     String known = obstacle;
     String why = known == null && watch.lacksRoom() ? FULL : known;
-    return due.flatMap(
-        name -> {
-          if (isPaused(name, version)) {
-            return Optional.of(MigrationWatch.stalled(name, SKIPPED));
-          } else if (why != null) {
-            return Optional.of(MigrationWatch.stalled(name, why));
-          }
-          return watch
-              .warningAbout(name)
-              .or(() -> Optional.of(MigrationWatch.stalled(name, delay)).filter(it -> isLate));
-        });
+    return due.flatMap(name -> {
+      if (isPaused(name, version)) {
+        return Optional.of(MigrationWatch.stalled(name, SKIPPED));
+      } else if (why != null) {
+        return Optional.of(MigrationWatch.stalled(name, why));
+      }
+      return watch
+          .warningAbout(name)
+          .or(() -> Optional.of(MigrationWatch.stalled(name, delay)).filter(it -> isLate));
+    });
   }
 }

@@ -57,7 +57,7 @@ public final class StepTrial {
   public Result measure(MigrationStep step, long budgetNanos, Moment at) {
     long began = clock.getAsLong();
     try {
-      var unused = run(step, budgetNanos, at);
+      var _ = run(step, budgetNanos, at);
     } catch (OutOfMemoryError e) {
       // The trial is undone. Without a logged step, it would stop one leader after the other.
     }
@@ -67,12 +67,11 @@ public final class StepTrial {
   /** Returns what the rows that fit the budget would do to the tables. */
   public Effect run(MigrationStep step, long budgetNanos, Moment at) {
     reached = 0;
-    return calls.tryOut(
-        () ->
-            reached =
-                migrations
-                    .runWhile(step, at, done -> hasRoom(done, budgetNanos) && done < step.rows())
-                    .rows());
+    return calls.tryOut(() ->
+        reached =
+            migrations
+                .runWhile(step, at, done -> hasRoom(done, budgetNanos) && done < step.rows())
+                .rows());
   }
 
   /** There is time for a further row if one of the average cost would end within the budget. */

@@ -48,11 +48,10 @@ final class PausingMachine<S, C, R> extends ServedMachine<S, C, R> implements En
   }
 
   private void pause(Runnable call) {
-    var unused =
-        clock.during(
-            () -> {
-              call.run();
-              return call;
-            });
+    var _ =
+        clock.during(() -> {
+          call.run();
+          return call;
+        });
   }
 }

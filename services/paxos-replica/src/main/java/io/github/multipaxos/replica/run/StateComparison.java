@@ -160,7 +160,7 @@ public final class StateComparison<S> implements Sampler {
     if (isSmall) {
       if (isDue || request.isWanted()) {
         schedule(0);
-        var unused = check(last.slot()).get();
+        var _ = check(last.slot()).get();
       }
     } else if (isInitial || !request.isAwaited().test(finished.slot())) {
       if ((isNeededNow || isDue || isDemanded) && isCheckedOnlyAtSnapshots()) {

@@ -70,7 +70,7 @@ final class TimedRequests {
   }
 
   void expectMigrations() {
-    var unused = times.applied(MIGRATION);
+    var _ = times.applied(MIGRATION);
   }
 
   private RequestType applied(Class<?> request) {

@@ -206,8 +206,7 @@ final class TimerPace {
     fitting = Math.min(fitting, work.fired * (TURN_BYTES << doublings) / Math.max(1, work.bytes));
     timers = (int) Math.max(1, Math.min(fitting, 4L * work.fired));
     long untriedNanos = work.nanos * Allowance.UNTRIED / work.fired;
-    gainsByTrial =
-        timers > Allowance.UNTRIED && untriedNanos < Math.max(TURN_NANOS, turnNanos / 4);
+    gainsByTrial = timers > Allowance.UNTRIED && untriedNanos < Math.max(TURN_NANOS, turnNanos / 4);
   }
 
   boolean wantsHold() {

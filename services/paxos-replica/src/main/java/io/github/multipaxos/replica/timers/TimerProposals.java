@@ -1,11 +1,11 @@
 package io.github.multipaxos.replica.timers;
 
-import io.github.multipaxos.replica.transaction.TimerFiring.Allowance;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.replica.transaction.TimerFiring.Allowance;
 import io.github.multipaxos.wrapper.TimerTurn;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +73,7 @@ public final class TimerProposals {
     }
     if (hasProposed && trial == null) {
       hasProposed = false;
-      var unused = growth.isSlowing() ? null : trial();
+      var _ = growth.isSlowing() ? null : trial();
     }
   }
 
@@ -103,7 +103,9 @@ public final class TimerProposals {
   private boolean isResting(long nowNanos) {
     PaxosNode<?, ?> leader = node;
     return pace.isResting(nowNanos)
-        || (pace.isInLongestRest(nowNanos) && leader != null && NodeHandle.of(leader).pacesWriters());
+        || (pace.isInLongestRest(nowNanos)
+            && leader != null
+            && NodeHandle.of(leader).pacesWriters());
   }
 
   private TimerTurn fitting(@Nullable CompletableFuture<TimerTrial.Result> tried) {
@@ -155,7 +157,8 @@ public final class TimerProposals {
   /** If a command cancels the tried timers, the turn must not reach the ones behind them. */
   private TimerTurn turn(int timers, int repeats, TimerTrial.Result reached) {
     boolean isBounded = countsJobs && reached.due() > Allowance.UNTRIED;
-    return new TimerTurn(timers, repeats, pace.wantsHold(), isBounded ? reached.lastMillis() : TimerTurn.UNBOUNDED);
+    return new TimerTurn(
+        timers, repeats, pace.wantsHold(), isBounded ? reached.lastMillis() : TimerTurn.UNBOUNDED);
   }
 
   private TimerTrial.Result measure(Moment at) {

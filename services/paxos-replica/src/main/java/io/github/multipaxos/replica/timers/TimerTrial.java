@@ -48,14 +48,15 @@ final class TimerTrial {
     long began = clock.getAsLong();
     transactions.setMoment(at);
     try {
-      var unused = transactions.calls().tryOut(() -> run(most, budgetNanos, at));
+      var _ = transactions.calls().tryOut(() -> run(most, budgetNanos, at));
     } catch (OutOfMemoryError e) {
       isSpent = true; // The trial is undone, and the timers before this one fit.
     } finally {
       isCalling = false;
     }
     int due = firing.fired() - firing.repeated();
-    return new Result(due, firing.repeated(), firing.jobs(), lastMillis, isSpent, clock.getAsLong() - began);
+    return new Result(
+        due, firing.repeated(), firing.jobs(), lastMillis, isSpent, clock.getAsLong() - began);
   }
 
   /**

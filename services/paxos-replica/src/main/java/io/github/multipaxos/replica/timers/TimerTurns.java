@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimerTurns implements TimerTurn.Taker {
 
-  private static final Allowance OF_COMMAND = new Allowance(Allowance.UNTRIED, Allowance.UNTRIED, 0, 0);
+  private static final Allowance OF_COMMAND =
+      new Allowance(Allowance.UNTRIED, Allowance.UNTRIED, 0, 0);
 
   private final Transactions<?> transactions;
   private final TimerFiring firing;
@@ -69,10 +70,12 @@ public final class TimerTurns implements TimerTurn.Taker {
     } else if (turn.repeats() > 0 && transactions.calls().isLossless()) {
       // A job that a command has begun since the trial must not get the repeats of another.
       int due = turn.timers() + Allowance.UNTRIED;
-      return new Allowance(due + turn.repeats(), due, turn.repeats(), turn.timers(), turn.triedMillis());
+      return new Allowance(
+          due + turn.repeats(), due, turn.repeats(), turn.timers(), turn.triedMillis());
     }
     int due = Math.max(turn.timers(), isHeldBack || turn.holdsBack() ? 0 : Allowance.UNTRIED);
-    return new Allowance(Math.max(due, turn.repeats()), due, turn.repeats(), Integer.MAX_VALUE, turn.triedMillis());
+    return new Allowance(
+        Math.max(due, turn.repeats()), due, turn.repeats(), Integer.MAX_VALUE, turn.triedMillis());
   }
 
   /** Runs the machine's {@code onTime}, which fires the timers, and notes what that has cost. */

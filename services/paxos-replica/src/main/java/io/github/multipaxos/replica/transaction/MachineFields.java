@@ -94,7 +94,7 @@ public final class MachineFields {
     }
     Object value;
     try {
-      var unused = field.trySetAccessible();
+      var _ = field.trySetAccessible();
       value = field.get(machine);
     } catch (IllegalAccessException e) { // Its module is closed, so only the type can tell.
       Class<?> type = field.getType();

@@ -1,9 +1,9 @@
 package io.github.multipaxos.replica.transaction;
 
-import io.github.multipaxos.wrapper.TimerTurn;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.wrapper.TimerTurn;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.BiPredicate;

@@ -105,20 +105,25 @@ public final class CommandCodec implements Codec<Object> {
   @Override
   public byte[] encode(Object command) {
     ByteBuffer out;
-    if (command instanceof Keyed keyed) {
-      byte[] ordered = own.encode(keyed.command());
-      byte[] inner = isLossless.getAsBoolean() ? ordered : StateExaminer.withoutOrder(ordered);
-      out = begin(ONCE, 3, 3 * keyed.key().length() + inner.length);
-      putText(out.put(KEY), keyed.key());
-      putNumber(out.put(RETENTION), keyed.retentionMillis());
-      out.put(COMMAND).put(inner);
-    } else if (command instanceof Removal removal) {
-      out = begin(SENT + removal.table(), 1, 0);
-      putNumber(out.put(LAST_KEY), removal.lastKey());
-    } else if (command instanceof MigrationStep step) {
-      return encodeStep(step);
-    } else {
-      return own.encode(command);
+    switch (command) {
+      case Keyed keyed -> {
+        byte[] ordered = own.encode(keyed.command());
+        byte[] inner = isLossless.getAsBoolean() ? ordered : StateExaminer.withoutOrder(ordered);
+        out = begin(ONCE, 3, 3 * keyed.key().length() + inner.length);
+        putText(out.put(KEY), keyed.key());
+        putNumber(out.put(RETENTION), keyed.retentionMillis());
+        out.put(COMMAND).put(inner);
+      }
+      case Removal removal -> {
+        out = begin(SENT + removal.table(), 1, 0);
+        putNumber(out.put(LAST_KEY), removal.lastKey());
+      }
+      case MigrationStep step -> {
+        return encodeStep(step);
+      }
+      case null, default -> {
+        return own.encode(command);
+      }
     }
     return bytesIn(out);
   }

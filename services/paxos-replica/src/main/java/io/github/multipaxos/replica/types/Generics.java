@@ -64,17 +64,23 @@ public final class Generics {
   }
 
   private static Type resolve(Type type, Map<Type, Type> known) {
-    if (type instanceof ParameterizedType generic) {
-      return new Generic(
-          generic.getRawType(),
-          Arrays.stream(generic.getActualTypeArguments()).map(it -> resolve(it, known)).toList());
-    } else if (type instanceof WildcardType wildcard && wildcard.getLowerBounds().length == 0) {
-      return resolve(wildcard.getUpperBounds()[0], known); // Kotlin writes them for List<out T>
-    } else if (type instanceof GenericArrayType array
-        && resolve(array.getGenericComponentType(), known) instanceof Class<?> element) {
-      return Array.newInstance(element, 0).getClass();
+    switch (type) {
+      case ParameterizedType generic -> {
+        return new Generic(
+            generic.getRawType(),
+            Arrays.stream(generic.getActualTypeArguments()).map(it -> resolve(it, known)).toList());
+      }
+      case WildcardType wildcard when wildcard.getLowerBounds().length == 0 -> {
+        return resolve(wildcard.getUpperBounds()[0], known); // Kotlin writes them for List<out T>
+      }
+      case GenericArrayType array
+          when resolve(array.getGenericComponentType(), known) instanceof Class<?> element -> {
+        return Array.newInstance(element, 0).getClass();
+      }
+      default -> {
+        return known.getOrDefault(type, type);
+      }
     }
-    return known.getOrDefault(type, type);
   }
 
   static boolean isOpen(Type type) {

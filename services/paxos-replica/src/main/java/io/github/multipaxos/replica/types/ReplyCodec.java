@@ -33,16 +33,20 @@ public final class ReplyCodec implements BoundedCodec<Object> {
 
   @Override
   public byte[] encode(Object reply) {
-    if (reply instanceof RefusedException refusal) {
-      String text = refusal.code() + " " + Objects.requireNonNullElse(refusal.getMessage(), "");
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      return ByteBuffer.allocate(1 + bytes.length).put(REFUSAL).put(bytes).array();
-    } else if (reply instanceof ApplyFailure failure) {
-      return encode(failure.asRefusal());
-    } else if (reply instanceof UncopiedResult uncopied) {
-      throw uncopied.cause();
+    switch (reply) {
+      case RefusedException refusal -> {
+        String text = refusal.code() + " " + Objects.requireNonNullElse(refusal.getMessage(), "");
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(1 + bytes.length).put(REFUSAL).put(bytes).array();
+      }
+      case ApplyFailure failure -> {
+        return encode(failure.asRefusal());
+      }
+      case UncopiedResult uncopied -> throw uncopied.cause();
+      case null, default -> {
+        return results.encode(reply);
+      }
     }
-    return results.encode(reply);
   }
 
   @Override

@@ -62,7 +62,7 @@ final class Rehearsal {
     var unusedOfRecords = state.rows().by(days).descendingMap().comparator();
     state.rows().clear();
     // The JVM reads a stack trace when it records an overflow in the linking of a lambda.
-    var unused = Thread.currentThread().getStackTrace();
+    var _ = Thread.currentThread().getStackTrace();
     isDone = true;
   }
 }

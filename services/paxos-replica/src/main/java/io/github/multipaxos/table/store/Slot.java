@@ -105,7 +105,7 @@ final class Slot implements Place {
     all.put(version, keys);
     synchronized (journal) {
       beforeChange();
-      var unused = rows.with(all);
+      var _ = rows.with(all);
     }
   }
 

@@ -19,7 +19,7 @@ record BalanceWatcher(
   void start() {
     var query = new Bank.Balance(account);
     var answer = client.call(query, CallOptions.defaults());
-    var unused = answer.whenComplete(this::onAnswer);
+    var _ = answer.whenComplete(this::onAnswer);
   }
 
   private void onAnswer(Answer<Long> answer, Throwable failure) {
@@ -37,7 +37,7 @@ record BalanceWatcher(
     @Override
     public void onSubscribe(Flow.Subscription subscription) {
       this.subscription = subscription;
-      var unused = done.whenComplete((nothing, failure) -> subscription.cancel());
+      var _ = done.whenComplete((nothing, failure) -> subscription.cancel());
       subscription.request(1);
     }
 

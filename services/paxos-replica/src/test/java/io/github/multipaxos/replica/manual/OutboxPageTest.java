@@ -60,7 +60,7 @@ class OutboxPageTest {
 
       for (int id = 1; id <= 3; id++) {
         var bank = cluster.replica(id);
-        var unused = bank.deliver(Bank.State::outbox, (batch, grant) -> store(batch));
+        var _ = bank.deliver(Bank.State::outbox, (batch, grant) -> store(batch));
       }
 
       await()

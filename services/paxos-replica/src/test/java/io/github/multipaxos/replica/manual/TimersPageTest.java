@@ -56,7 +56,7 @@ class TimersPageTest {
     try (var cluster = TestCluster.start(Bank::new)) {
       for (int id = 1; id <= 3; id++) {
         var bank = cluster.replica(id);
-        Registration unused = bank.node().whileLeading(grant -> writeReport(grant.token()));
+        Registration _ = bank.node().whileLeading(grant -> writeReport(grant.token()));
       }
 
       assertThat(seen.take()).isPositive();

@@ -90,7 +90,10 @@ final class Answers {
 
   /** Returns how many commands some member has applied in later slots than this one. */
   long commandsAfter(long slot) {
-    return calls.reversed().stream().takeWhile(it -> it.slot > slot).filter(Call::isCommand).count();
+    return calls.reversed().stream()
+        .takeWhile(it -> it.slot > slot)
+        .filter(Call::isCommand)
+        .count();
   }
 
   /** Returns the slot that a linearizable read must see if it begins now. */
@@ -116,9 +119,8 @@ final class Answers {
   /** Returns the outcomes of those commands that have run with their keys. */
   Map<Callers.KeyedOrder, Object> outcomesOf(List<Callers.KeyedOrder> orders) {
     Map<Callers.KeyedOrder, Object> outcomes = new LinkedHashMap<>();
-    orders.forEach(
-        it ->
-            model.outcomeOf(it.key(), it.order()).ifPresent(outcome -> outcomes.put(it, outcome)));
+    orders.forEach(it ->
+        model.outcomeOf(it.key(), it.order()).ifPresent(outcome -> outcomes.put(it, outcome)));
     return outcomes;
   }
 
@@ -127,15 +129,13 @@ final class Answers {
    */
   void onErasure(CompletableFuture<?> erasure) {
     erasures++;
-    var unused =
-        erasure.whenComplete(
-            (answer, failure) -> {
-              erasures--;
-              erasedNanos =
-                  Math.max(
-                      erasedNanos,
-                      nanos.getAsLong() + (failure == null ? 0 : 150 * Cluster.SECOND));
-            });
+    var _ =
+        erasure.whenComplete((answer, failure) -> {
+          erasures--;
+          erasedNanos =
+              Math.max(
+                  erasedNanos, nanos.getAsLong() + (failure == null ? 0 : 150 * Cluster.SECOND));
+        });
   }
 
   /** Forgets the calls that a restored backup lacks. */

@@ -101,13 +101,13 @@ final class BackOffice {
   }
 
   private void survey(Node node, long millis) {
-    var unused = callers.query(node, new Requests.Survey(millis), QUERY_TIMEOUT);
+    var _ = callers.query(node, new Requests.Survey(millis), QUERY_TIMEOUT);
   }
 
   private void send(long afterMillis, Order order) {
     Consumer<Node> call =
         node -> {
-          var unused = callers.call(node, order);
+          var _ = callers.call(node, order);
         };
     cluster.driver.after(Duration.ofMillis(afterMillis), () -> customers.onAnyMember(call));
   }

@@ -108,7 +108,7 @@ final class Customers {
     if (node.release.stage().has(Release.Stage.WITHDRAWALS) && random.chance(0.3)) {
       var unusedTerms = callers.query(node, node.release.showTerms());
     }
-    var unused =
+    var _ =
         callers.query(
             node, random.chance(0.9) ? new Requests.Show(name()) : new Requests.InRegion(letter));
   }
@@ -123,13 +123,12 @@ final class Customers {
       Order order = order(node);
       answer = way < 40 ? callers.propose(node, order) : callers.call(node, order);
     }
-    var unused =
-        answer.whenComplete(
-            (result, failure) -> {
-              if (Answers.isAnswer(failure)) {
-                cluster.rates.onAnswer(node);
-              }
-            });
+    var _ =
+        answer.whenComplete((result, failure) -> {
+          if (Answers.isAnswer(failure)) {
+            cluster.rates.onAnswer(node);
+          }
+        });
   }
 
   /** Returns a new command, the repeat of one, or another one with a used key. */
@@ -226,7 +225,7 @@ final class Customers {
       }
     }
     if (!uploads.isEmpty()) {
-      var unused = callers.call(node, uploads.remove());
+      var _ = callers.call(node, uploads.remove());
     }
   }
 }

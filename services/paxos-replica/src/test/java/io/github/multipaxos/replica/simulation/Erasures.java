@@ -49,7 +49,7 @@ final class Erasures {
   private void eraseAnywhere() {
     List<Node> serving = cluster.serving();
     if (!isHeld && !serving.isEmpty()) {
-      var unused = erase(random.pick(serving));
+      var _ = erase(random.pick(serving));
     }
   }
 
@@ -90,10 +90,9 @@ final class Erasures {
       }
       boolean isGivenUp =
           answer.remainders().stream()
-              .anyMatch(
-                  it ->
-                      it.member().equals(node.nodeId())
-                          && it.code().equals(Erasure.Remainder.UNFINISHED));
+              .anyMatch(it ->
+                  it.member().equals(node.nodeId())
+                      && it.code().equals(Erasure.Remainder.UNFINISHED));
       boolean mayWait = node.isWitness && answer.erased().isEmpty();
       if (isGivenUp
           && !mayWait

@@ -168,7 +168,7 @@ final class Hands {
         cluster.story.count("an audit");
         return audit.join();
       }
-      var unused = audit.exceptionally(this::throwUnlessRejected).getNow(null);
+      var _ = audit.exceptionally(this::throwUnlessRejected).getNow(null);
     }
     boolean mustRead = cluster.rates.isOwedSince(node, began);
     return Optional.of("no read succeeds").filter(it -> mustRead);

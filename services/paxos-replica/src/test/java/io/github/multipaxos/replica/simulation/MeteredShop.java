@@ -107,7 +107,7 @@ final class MeteredShop implements Meter {
       process.threads().occupy(nanos);
     }
     if (!member.hasTablesOnDisk) {
-      var unused = process.after(nanos + 1, heap.kept.hold(versionSlot));
+      var _ = process.after(nanos + 1, heap.kept.hold(versionSlot));
       checkHeap();
     }
   }
@@ -258,7 +258,8 @@ final class MeteredShop implements Meter {
         spend(costOf(order));
         discardMillis = order instanceof Requests.Discard ? at.timeMillis() : discardMillis;
       } else {
-        checkStep(command, command instanceof MigrationStep ? isTooLong(at) : callNanos > LONGEST_NANOS);
+        checkStep(
+            command, command instanceof MigrationStep ? isTooLong(at) : callNanos > LONGEST_NANOS);
       }
       endCall();
       return reply;
@@ -279,7 +280,7 @@ final class MeteredShop implements Meter {
       beginCall(at.slot());
       undoBytes = 0;
       if (nextDeadlineMillis() <= at.timeMillis()) {
-        var unused =
+        var _ =
             removingFrom(
                 KEYS,
                 () -> {

@@ -77,16 +77,21 @@ final class Model {
 
   /** Returns the answer to a query that has seen a slot. */
   Object answer(Object query, long slot) {
-    if (query instanceof Requests.Show it) {
-      return statementOf(it.name(), slot);
-    } else if (query instanceof Requests.InRegion it) {
-      return inRegion(it.letter(), slot);
-    } else if (query instanceof Requests.Survey) {
-      return draftBytes.floorEntry(slot).getValue();
-    } else if (query instanceof Requests.ShowTerms || query instanceof Requests.Retyped.ShowTerms) {
-      return new Requests.Terms(7);
+    switch (query) {
+      case Requests.Show it -> {
+        return statementOf(it.name(), slot);
+      }
+      case Requests.InRegion it -> {
+        return inRegion(it.letter(), slot);
+      }
+      case Requests.Survey _ -> {
+        return draftBytes.floorEntry(slot).getValue();
+      }
+      case Requests.ShowTerms _, Requests.Retyped.ShowTerms _ -> {
+        return new Requests.Terms(7);
+      }
+      default -> throw new IllegalArgumentException("the model lacks the query " + query);
     }
-    throw new IllegalArgumentException("the model lacks the query " + query);
   }
 
   private List<String> inRegion(String letter, long slot) {

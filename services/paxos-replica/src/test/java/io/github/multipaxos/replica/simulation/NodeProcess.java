@@ -58,7 +58,7 @@ final class NodeProcess implements ClientClock {
         .orElseThrow()
         .queries()
         .use(new QueryPool(QueryThreads.COUNT, threads), this);
-    var unused =
+    var _ =
         replica.deliver(
             Books::outbox,
             (batch, grant) -> {
@@ -137,12 +137,11 @@ final class NodeProcess implements ClientClock {
   }
 
   private void execute(Runnable task) {
-    driver.execute(
-        () -> {
-          if (isAlive) {
-            task.run();
-          }
-        });
+    driver.execute(() -> {
+      if (isAlive) {
+        task.run();
+      }
+    });
   }
 
   @Override

@@ -33,7 +33,7 @@ final class QueryThreads implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    var unused =
+    var _ =
         clock.after(
             Math.max(0, freeNanos[0] - clock.nanos()),
             () -> {

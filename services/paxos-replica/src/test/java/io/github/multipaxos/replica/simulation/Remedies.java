@@ -54,11 +54,10 @@ final class Remedies {
       cluster
           .warnings(code)
           .findFirst()
-          .ifPresent(
-              it -> {
-                cluster.story.tell("the operator follows " + code, "");
-                remedy.accept(it.message());
-              });
+          .ifPresent(it -> {
+            cluster.story.tell("the operator follows " + code, "");
+            remedy.accept(it.message());
+          });
     }
   }
 
@@ -109,8 +108,7 @@ final class Remedies {
 
   private void register(Node node, String name) {
     long id = callers.nextId();
-    var unused =
-        callers.call(node, new Requests.Register(id, name, id + "@example.org", "Oslo", ""));
+    var _ = callers.call(node, new Requests.Register(id, name, id + "@example.org", "Oslo", ""));
   }
 
   private void repairUnindexed(Node node) {
@@ -126,22 +124,20 @@ final class Remedies {
         node,
         it -> it.due().parked(),
         name -> {
-          var unused =
-              callers.call(node, new Requests.Remind(callers.nextId(), name, Optional.empty()));
+          var _ = callers.call(node, new Requests.Remind(callers.nextId(), name, Optional.empty()));
         });
     read(
         node,
         Books::endlessHolds,
         key -> {
           String[] parts = key.split("/", 2);
-          var unused =
-              callers.call(node, new Requests.Hold(callers.nextId(), parts[0], parts[1], 0));
+          var _ = callers.call(node, new Requests.Hold(callers.nextId(), parts[0], parts[1], 0));
         });
   }
 
   private void read(Node node, Function<Books, List<String>> find, Consumer<String> repair) {
     NodeProcess process = node.process;
-    var unused =
+    var _ =
         process
             .replica()
             .read(find)

@@ -60,11 +60,8 @@ final class Waits {
     long now = cluster.nanos();
     boolean hasJustCaughtUp =
         cluster.replicas().stream()
-            .anyMatch(
-                it ->
-                    cluster.leads(it)
-                        && it.isHealthySince(now)
-                        && !it.isHealthySince(now - PATIENCE));
+            .anyMatch(it ->
+                cluster.leads(it) && it.isHealthySince(now) && !it.isHealthySince(now - PATIENCE));
     // Nobody else can count the minute for a sole voter that restarts.
     boolean isSoleAndNew =
         leader.members().membership().voters().size() == 1
@@ -120,7 +117,8 @@ final class Waits {
                     .anyMatch(it -> isNamed(it) || behind(it, leader) >= CAUGHT_UP_SLOTS);
         // Paced writers leave slots with few commands, so a joiner can gain in commands alone.
         boolean gainsInSlots = gainsSinceItsStart(node, "slots", -behind);
-        boolean gainsInCommands = gainsSinceItsStart(node, "commands", -cluster.answers.commandsAfter(its.appliedSlot()));
+        boolean gainsInCommands =
+            gainsSinceItsStart(node, "commands", -cluster.answers.commandsAfter(its.appliedSlot()));
         boolean isExcused = gainsInSlots || gainsInCommands || isNamed(node) || waitsForOther;
         watch("the joining " + node, -behind, isExcused, violate);
       }
@@ -149,9 +147,8 @@ final class Waits {
    * and may need more than a minute to get as far as the process before it.
    */
   private boolean gainsSinceItsStart(Node node, String unit, long progress) {
- Gauge gauge = new Gauge(node.process, unit);
-    Mark mark =
-        ofProcesses.computeIfAbsent(gauge, any -> new Mark(progress, cluster.nanos()));
+    Gauge gauge = new Gauge(node.process, unit);
+    Mark mark = ofProcesses.computeIfAbsent(gauge, any -> new Mark(progress, cluster.nanos()));
     ofProcesses.put(gauge, new Mark(Math.max(progress, mark.best), mark.sinceNanos));
     return progress > mark.best && cluster.nanos() - mark.sinceNanos >= STEADY_PROCESS;
   }

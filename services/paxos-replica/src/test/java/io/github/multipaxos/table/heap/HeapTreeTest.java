@@ -73,6 +73,7 @@ class HeapTreeTest {
     return rows;
   }
 
+  @SuppressWarnings("ReferenceEquality") // The identity is the subject.
   private static void assertHas(Tree tree, NavigableMap<Object, byte[]> rows) {
     assertThat(rowsOf(tree.scan(KeyRange.ALL, false))).isEqualTo(List.copyOf(rows.entrySet()));
     assertThat(rows.entrySet()).allMatch(it -> tree.find(it.getKey()).found() == it.getValue());

@@ -47,7 +47,7 @@ class IndexRowsTest {
   private static final Index<User, Group> GROUP =
       Index.of("group", Group.class, it -> new Group(it.age / 10, it.mail));
   private static final Comparator<User> BY_GROUP =
-      Comparator.comparing((User it) -> it.age / 10).thenComparing(User::mail);
+      Comparator.comparingInt((User it) -> it.age / 10).thenComparing(User::mail);
 
   private int version = 1;
   private final Store<State> store = storeWith(List.of(GROUP, MAIL));

@@ -196,7 +196,7 @@ class SchemaTest {
       chain = new Chain(Optional.of(chain));
     }
     Chain deeper = new Chain(Optional.of(chain));
-    var unused = CborCodec.of(Chain.class).encode(deeper); // only a snapshot makes it too deep
+    var _ = CborCodec.of(Chain.class).encode(deeper); // only a snapshot makes it too deep
 
     store.state().chains().put("k", chain);
 
@@ -296,12 +296,8 @@ class SchemaTest {
     assertThat(read.bids.keySet()).containsExactly(-1, 1).isUnmodifiable();
     assertThat(read.none).isUnmodifiable();
     assertThat(schema.type().detach(read)).isEqualTo(read);
-    assertThatThrownBy(
-            () ->
-                sorted
-                    .state()
-                    .row
-                    .set(new Ordered(read.tags, read.bids.descendingMap(), read.none)))
+    assertThatThrownBy(() ->
+            sorted.state().row.set(new Ordered(read.tags, read.bids.descendingMap(), read.none)))
         .hasMessageContaining("comparator");
   }
 }

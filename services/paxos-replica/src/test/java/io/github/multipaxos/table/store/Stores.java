@@ -41,6 +41,6 @@ public final class Stores {
   public static void failARead(Store<?> store) throws ReflectiveOperationException {
     var field = Store.class.getDeclaredField("access");
     field.setAccessible(true);
-    var unused = ((Access) field.get(store)).fail("a file cannot be read", null);
+    var _ = ((Access) field.get(store)).fail("a file cannot be read", null);
   }
 }

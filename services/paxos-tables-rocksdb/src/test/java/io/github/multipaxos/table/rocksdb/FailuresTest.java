@@ -97,7 +97,7 @@ class FailuresTest {
     Path largest =
         Collections.max(
             FileTrees.filesIn(disk.directory).values(),
-            Comparator.comparing(it -> it.toFile().length()));
+            Comparator.comparingLong(it -> it.toFile().length()));
     try (var file = new RandomAccessFile(largest.toFile(), "rw")) {
       file.seek(file.length() / 2);
       file.writeLong(-1);
@@ -155,13 +155,12 @@ class FailuresTest {
   void aSnapshotNoticesALostRow() throws IOException {
     try (Disk disk = new Disk(directory, 0, 64)) {
       disk.fill(10);
-      disk.trees.use(
-          db -> {
-            try (var rows = db.rocks.newIterator()) {
-              rows.seekToLast();
-              db.rocks.delete(rows.key());
-            }
-          });
+      disk.trees.use(db -> {
+        try (var rows = db.rocks.newIterator()) {
+          rows.seekToLast();
+          db.rocks.delete(rows.key());
+        }
+      });
       disk.fill(1);
       assertFails(disk, () -> bytesOf(disk.store.snapshot()), "not those that were put");
     }

@@ -22,6 +22,6 @@ final class LongLine extends ForwardingTransport {
           super.send(to, message);
           super.flush();
         };
-    var unused = eventLoop().orElseThrow().schedule(send, ONE_WAY_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = eventLoop().orElseThrow().schedule(send, ONE_WAY_MILLIS, TimeUnit.MILLISECONDS);
   }
 }

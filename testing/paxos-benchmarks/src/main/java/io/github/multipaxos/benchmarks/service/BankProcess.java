@@ -57,7 +57,7 @@ final class BankProcess {
             Map.of("id", id, "members", members, "data", data.toString(), "lease-duration", lease));
     var replica = Replica.start(new ServiceBank(), settings);
     String own = addresses.split(",", -1)[id - 1];
-    var unused =
+    var _ =
         ClientServer.builder(replica.endpoint())
             .bind(ReplicaPlacement.HOST)
             .port(Integer.parseInt(own.substring(own.indexOf(':') + 1)))

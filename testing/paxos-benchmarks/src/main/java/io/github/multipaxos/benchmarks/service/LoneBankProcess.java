@@ -90,7 +90,7 @@ public final class LoneBankProcess implements Answers {
     Map<Long, Long> nanos = new HashMap<>();
     for (long id : threads.getAllThreadIds()) {
       long used = threads.getThreadCpuTime(id);
-      if (used >= 0 && id != Thread.currentThread().getId()) {
+      if (used >= 0 && id != Thread.currentThread().threadId()) {
         nanos.put(id, used);
       }
     }

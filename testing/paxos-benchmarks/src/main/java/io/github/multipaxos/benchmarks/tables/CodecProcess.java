@@ -22,7 +22,7 @@ final class CodecProcess implements Answers {
   private final Map<String, Codec<Order>> codecs = new HashMap<>();
 
   private CodecProcess() {
-    var unused = RowsProcess.cpuNanos(); // The first call loads classes, which must not be timed.
+    var _ = RowsProcess.cpuNanos(); // The first call loads classes, which must not be timed.
   }
 
   /** The argument is the directory. */

@@ -47,7 +47,7 @@ final class Load {
       outstanding.decrementAndGet();
       return;
     }
-    var unused = propose(1).whenComplete((result, failure) -> onResult(failure));
+    var _ = propose(1).whenComplete((result, failure) -> onResult(failure));
   }
 
   private void onResult(@Nullable Throwable failure) {
@@ -69,7 +69,7 @@ final class Load {
     for (long now = 0; now < millis; now = (System.nanoTime() - startNanos) / 1_000_000) {
       for (; sent < now * extraPerSecond / 1000; sent++) {
         outstanding.incrementAndGet();
-        var unused = propose(amount).whenComplete((result, failure) -> onExtra(failure));
+        var _ = propose(amount).whenComplete((result, failure) -> onExtra(failure));
       }
       Thread.sleep(1);
     }

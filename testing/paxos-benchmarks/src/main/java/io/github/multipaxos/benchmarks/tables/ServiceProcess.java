@@ -45,7 +45,7 @@ final class ServiceProcess implements Answers {
     this.id = id;
     typed = Replica.start(new Services.Typed(), id, members, directory.resolve("member-" + id));
     untyped = Replica.builder(new Services.Untyped()).node(typed.host().group("untyped")).start();
-    var unused =
+    var _ =
         typed.deliver(Services.State::outbox, (batch, grant) -> delivered.addAndGet(batch.size()));
   }
 
@@ -129,7 +129,7 @@ final class ServiceProcess implements Answers {
             replica
                 .client()
                 .call(new Services.Deposit(ThreadLocalRandom.current().nextInt(rows), 1));
-    Line alone = run(request, unused -> write.get(), null);
+    Line alone = run(request, _ -> write.get(), null);
 
     replica.node().changeMembers(MembershipEdit::upgrade).join();
     long began = System.nanoTime();
@@ -199,21 +199,18 @@ final class ServiceProcess implements Answers {
       LongStream.Builder latencies,
       CompletableFuture<Boolean> done) {
     long began = System.nanoTime();
-    var unused =
+    var _ =
         send.get()
-            .handle(
-                (result, failure) -> {
-                  long now = System.nanoTime();
-                  synchronized (latencies) {
-                    latencies.add(now - began);
-                  }
-                  if (failure != null) {
-                    return done.completeExceptionally(failure);
-                  }
-                  return isOver.test(now)
-                      ? done.complete(true)
-                      : repeat(send, isOver, latencies, done);
-                });
+            .handle((result, failure) -> {
+              long now = System.nanoTime();
+              synchronized (latencies) {
+                latencies.add(now - began);
+              }
+              if (failure != null) {
+                return done.completeExceptionally(failure);
+              }
+              return isOver.test(now) ? done.complete(true) : repeat(send, isOver, latencies, done);
+            });
     return done;
   }
 }

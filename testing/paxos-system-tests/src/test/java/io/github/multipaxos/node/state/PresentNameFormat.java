@@ -29,7 +29,7 @@ public final class PresentNameFormat {
 
   private static byte[] write() {
     SnapshotContext context = SnapshotContext.ofCapture(false);
-    var unused = context.around(() -> CborSnapshots.of(Jobs.class).capture(new Jobs(List.of())));
+    var _ = context.around(() -> CborSnapshots.of(Jobs.class).capture(new Jobs(List.of())));
     return String.join("\n", StateNames.withPresentNames(Set.of(), context.parts()))
         .getBytes(UTF_8);
   }

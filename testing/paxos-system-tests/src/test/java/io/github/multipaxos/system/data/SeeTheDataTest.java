@@ -416,7 +416,7 @@ class SeeTheDataTest {
                       new Write("", Instant.EPOCH),
                       CallOptions.defaults().withKey("key-2", MINUTE)))
           .failsWithin(MINUTE);
-      var unused = post.deliver(Letters::mails, (batch, grant) -> {});
+      var _ = post.deliver(Letters::mails, (batch, grant) -> {});
       await().atMost(MINUTE).until(() -> post.read(it -> it.mails().isEmpty()).join());
       post.node().backup(backup).join();
     }
@@ -424,13 +424,12 @@ class SeeTheDataTest {
     for (String text : List.of("key-1", "ann")) {
       assertThat(paxos(0, "log", "dump", data(), "--contains", text))
           .hasSize(2)
-          .allSatisfy(
-              it ->
-                  assertThat(it)
-                      .contains(
-                          "'status':'chosen'",
-                          "'command':{'$type':'paxos:once','key':'key-1','retentionMillis':60000,",
-                          "'command':{'$type':'Write','to':'ann','due':'1970-01-01T00:00:00Z'}"));
+          .allSatisfy(it ->
+              assertThat(it)
+                  .contains(
+                      "'status':'chosen'",
+                      "'command':{'$type':'paxos:once','key':'key-1','retentionMillis':60000,",
+                      "'command':{'$type':'Write','to':'ann','due':'1970-01-01T00:00:00Z'}"));
     }
     assertThat(paxos(0, "log", "dump", data(), "--contains", "paxos:sent"))
         .singleElement()

@@ -97,6 +97,7 @@ class TableHistoryTest {
   @ParameterizedTest
   @ValueSource(longs = {0, 4096})
   @Tag("full")
+  @SuppressWarnings("JUnitMethodInvoked") // It repeats that test under other conditions.
   void repeatsTheWholeHistoryOnDisk(long batchBytes) throws Exception {
     Backing disk = moveToDisk(batchBytes);
     try (disk) {

@@ -118,7 +118,7 @@ final class ListHost {
     BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       List<String> words = List.of(line.split(" "));
-      var unused =
+      var _ =
           execute(words.get(1), words.subList(2, words.size()))
               .handle((result, failure) -> failure == null ? "ok " + result : outcome(failure))
               .thenAcceptAsync(reply -> System.out.println(words.get(0) + " " + reply), printer);

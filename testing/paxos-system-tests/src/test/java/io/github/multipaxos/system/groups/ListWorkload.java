@@ -71,7 +71,7 @@ final class ListWorkload implements AutoCloseable {
       return;
     }
     int pause = ThreadLocalRandom.current().nextInt(mostPauseMillis);
-    var unused =
+    var _ =
         client
             .round()
             .thenRun(() -> later(() -> rested.add(client), pause))
@@ -81,7 +81,7 @@ final class ListWorkload implements AutoCloseable {
   }
 
   private void later(Runnable task, int millis) {
-    var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
+    var _ = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
   }
 
   /** Lightens the load for a long phase, in which the build's other tests need the cores too. */
@@ -108,24 +108,18 @@ final class ListWorkload implements AutoCloseable {
   void awaitProgress(String after, HostProcess... hosts) {
     long mark = mark();
     Wait.await("progress after " + after)
-        .watching(
-            () ->
-                Stream.of(hosts)
-                    .flatMap(this::clientsOf)
-                    .filter(it -> it.lastServed > mark)
-                    .count())
-        .failFast(
-            () -> {
-              assertThat(errors).isEmpty();
-              assertThat(hosts).noneMatch(HostProcess::hasEnded);
-            })
-        .untilAsserted(
-            () -> {
-              for (HostProcess host : hosts) {
-                List<Client> behind = clientsOf(host).filter(it -> it.lastServed <= mark).toList();
-                assertThat(behind).as("groups without progress on %s", host).isEmpty();
-              }
-            });
+        .watching(() ->
+            Stream.of(hosts).flatMap(this::clientsOf).filter(it -> it.lastServed > mark).count())
+        .failFast(() -> {
+          assertThat(errors).isEmpty();
+          assertThat(hosts).noneMatch(HostProcess::hasEnded);
+        })
+        .untilAsserted(() -> {
+          for (HostProcess host : hosts) {
+            List<Client> behind = clientsOf(host).filter(it -> it.lastServed <= mark).toList();
+            assertThat(behind).as("groups without progress on %s", host).isEmpty();
+          }
+        });
     System.out.printf(
         "progress after %s: at %d s, %d appends%n",
         after, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos), mark());
@@ -134,7 +128,7 @@ final class ListWorkload implements AutoCloseable {
   /** Reads every group at a host, beside its clients, which may all be waiting. */
   void readAll(HostProcess host) {
     for (Client client : clientsOf(host).toList()) {
-      var unused = client.call("read", "");
+      var _ = client.call("read", "");
     }
   }
 

@@ -19,16 +19,6 @@ import org.json.JSONObject;
 /** The real etcd, API server, controllers and scheduler, on 127.0.0.1. Thread-safe. */
 final class ControlPlane {
 
-  private static final String KUBECONFIG =
-      """
-      apiVersion: v1
-      kind: Config
-      current-context: test
-      clusters: [{name: test, cluster: {server: "%s", certificate-authority: api/apiserver.crt}}]
-      users: [{name: test, user: {token: "%s"}}]
-      contexts: [{name: test, context: {cluster: test, user: test}}]
-      """;
-
   private final Programs programs;
   private final List<Child> servers = new CopyOnWriteArrayList<>();
   private final String token = UUID.randomUUID().toString();
@@ -39,7 +29,17 @@ final class ControlPlane {
     programs = new Programs(site);
     Files.writeString(site.directory().resolve("accounts.key"), newKey());
     Files.writeString(site.directory().resolve("tokens"), token + ",admin,admin,system:masters\n");
-    Files.writeString(site.directory().resolve("kubeconfig"), KUBECONFIG.formatted(url(), token));
+    Files.writeString(
+        site.directory().resolve("kubeconfig"),
+        """
+        apiVersion: v1
+        kind: Config
+        current-context: test
+        clusters: [{name: test, cluster: {server: "%s", certificate-authority: api/apiserver.crt}}]
+        users: [{name: test, user: {token: "%s"}}]
+        contexts: [{name: test, context: {cluster: test, user: test}}]
+        """
+            .formatted(url(), token));
     String etcd = "http://127.0.0.1:" + Loopback.freePort();
     String peer = "http://127.0.0.1:" + Loopback.freePort();
     serve(

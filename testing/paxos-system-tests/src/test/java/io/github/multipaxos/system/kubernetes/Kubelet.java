@@ -21,24 +21,6 @@ import org.json.JSONObject;
 /** Stands in for the kubelets of all machines, and for the name server, in one namespace. */
 final class Kubelet implements AutoCloseable {
 
-  private static final String MACHINE =
-      """
-      {"metadata": {"name": "%1$s", "labels": {"kubernetes.io/hostname": "%1$s",
-                                               "topology.kubernetes.io/zone": "%2$s"}},
-       "status": {"capacity": {"cpu": "4", "memory": "16Gi", "pods": "20"},
-                  "conditions": [{"type": "Ready", "status": "True"}]}}
-      """;
-  private static final String STATUS =
-      """
-      {"metadata": {"uid": "%s"},
-       "status": {"phase": "Running",
-                  "conditions": [{"type": "Ready", "status": "%s", "lastTransitionTime": "%s"}]}}
-      """;
-  private static final String REMOVAL =
-      """
-      {"gracePeriodSeconds": 0, "preconditions": {"uid": "%s"}}
-      """;
-
   private final ControlPlane plane;
   private final Site site;
   private final String api;
@@ -60,7 +42,14 @@ final class Kubelet implements AutoCloseable {
   }
 
   void addMachine(String zone) {
-    String machine = MACHINE.formatted("machine-" + machines++, zone);
+    String machine =
+        """
+        {"metadata": {"name": "%1$s", "labels": {"kubernetes.io/hostname": "%1$s",
+                                                 "topology.kubernetes.io/zone": "%2$s"}},
+         "status": {"capacity": {"cpu": "4", "memory": "16Gi", "pods": "20"},
+                    "conditions": [{"type": "Ready", "status": "True"}]}}
+        """
+            .formatted("machine-" + machines++, zone);
     Waits.until("a machine", () -> plane.call("POST", "/api/v1/nodes", machine).isOk());
   }
 
@@ -114,7 +103,13 @@ final class Kubelet implements AutoCloseable {
     Pod pod = byUid.get(uid);
     if (!text(wanted, "/metadata/deletionTimestamp").isEmpty()) {
       if (pod == null || pod.isGone()) {
-        plane.call("DELETE", api + "pods/" + name, REMOVAL.formatted(uid));
+        plane.call(
+            "DELETE",
+            api + "pods/" + name,
+            """
+            {"gracePeriodSeconds": 0, "preconditions": {"uid": "%s"}}
+            """
+                .formatted(uid));
       } else {
         pod.delete();
       }
@@ -126,7 +121,13 @@ final class Kubelet implements AutoCloseable {
     } else if (pod.isReady() != isReady(wanted)
         || !text(wanted, "/status/phase").equals("Running")) {
       Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-      String status = STATUS.formatted(uid, pod.isReady() ? "True" : "False", now);
+      String status =
+          """
+          {"metadata": {"uid": "%s"},
+           "status": {"phase": "Running",
+                      "conditions": [{"type": "Ready", "status": "%s", "lastTransitionTime": "%s"}]}}
+          """
+              .formatted(uid, pod.isReady() ? "True" : "False", now);
       plane.call("PATCH", api + "pods/" + name + "/status", status);
     }
   }

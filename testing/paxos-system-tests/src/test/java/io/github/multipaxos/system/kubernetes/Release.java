@@ -26,11 +26,6 @@ import org.json.JSONObject;
 /** What an operator does with the release kv, in a namespace and on machines of its own. */
 final class Release implements AutoCloseable {
 
-  private static final String NAMESPACE =
-      """
-      {"metadata": {"name": "%s", "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}}
-      """;
-
   private final String namespace = "shop-" + UUID.randomUUID().toString().substring(0, 6);
   private final String api = "/api/v1/namespaces/" + namespace + "/";
   private final ControlPlane plane;
@@ -40,7 +35,13 @@ final class Release implements AutoCloseable {
   Release(ControlPlane plane, Site site) {
     this.plane = plane;
     this.site = site;
-    plane.call("POST", "/api/v1/namespaces", NAMESPACE.formatted(namespace));
+    plane.call(
+        "POST",
+        "/api/v1/namespaces",
+        """
+        {"metadata": {"name": "%s", "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}}
+        """
+            .formatted(namespace));
     Waits.until("the controllers", () -> plane.get(api + "serviceaccounts/default").isPresent());
     kubelet = new Kubelet(plane, site, api);
   }
@@ -220,10 +221,8 @@ final class Release implements AutoCloseable {
   JSONObject status(int ordinal) {
     String token = "Bearer " + secret("kv-passwords", "status");
     return find(ordinal)
-        .map(
-            it ->
-                Http.call(
-                    "GET", it.url("https", "status", "/status"), "", 30, "Authorization", token))
+        .map(it ->
+            Http.call("GET", it.url("https", "status", "/status"), "", 30, "Authorization", token))
         .filter(Http.Answer::isOk)
         .map(it -> new JSONObject(it.body()))
         .orElseGet(JSONObject::new);

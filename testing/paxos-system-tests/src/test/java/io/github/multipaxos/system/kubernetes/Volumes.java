@@ -13,14 +13,6 @@ import org.json.JSONObject;
 /** Keeps the claims, config maps and secrets of a namespace as directories. */
 final class Volumes {
 
-  private static final String VOLUME =
-      """
-      {"metadata": {"name": "v%1$s"},
-       "spec": {"capacity": {"storage": "1Ti"}, "accessModes": ["ReadWriteOnce"],
-                "hostPath": {"path": "/unused"}, "storageClassName": "%4$s",
-                "claimRef": {"namespace": "%2$s", "name": "%3$s", "uid": "%1$s"}}}
-      """;
-
   private final ControlPlane plane;
   private final String api;
   private final Path root;
@@ -37,7 +29,14 @@ final class Volumes {
       if (text(claim, "/spec/volumeName").isEmpty()) {
         JSONObject it = claim.getJSONObject("metadata");
         String type = text(claim, "/spec/storageClassName");
-        String volume = VOLUME.formatted(it.get("uid"), it.get("namespace"), it.get("name"), type);
+        String volume =
+            """
+            {"metadata": {"name": "v%1$s"},
+             "spec": {"capacity": {"storage": "1Ti"}, "accessModes": ["ReadWriteOnce"],
+                      "hostPath": {"path": "/unused"}, "storageClassName": "%4$s",
+                      "claimRef": {"namespace": "%2$s", "name": "%3$s", "uid": "%1$s"}}}
+            """
+                .formatted(it.get("uid"), it.get("namespace"), it.get("name"), type);
         plane.call("POST", "/api/v1/persistentvolumes", volume);
       }
     }

@@ -29,7 +29,7 @@ final class Container {
     Reference<ClassLoader> loader = deploy(args[0], args[1]);
     // JDK 17 keeps the type of a component of the record whose methods it has linked last.
     Own own = new Own(null);
-    var unused = List.of(own.equals(new Own(null)), own.hashCode(), own.toString());
+    var _ = List.of(own.equals(new Own(null)), own.hashCode(), own.toString());
     for (long began = System.nanoTime(); !loader.refersTo(null); System.gc()) {
       if (System.nanoTime() - began > PATIENCE.toNanos()) {
         System.err.println(

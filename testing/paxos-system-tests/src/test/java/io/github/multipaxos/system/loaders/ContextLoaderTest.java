@@ -135,10 +135,9 @@ class ContextLoaderTest {
       member.whenReady().get();
 
       Wait.await("a check in the background")
-          .until(
-              () ->
-                  member.propose(new Row(1000)).get() > 0
-                      && THREADS.contains("paxos-client-callbacks"));
+          .until(() ->
+              member.propose(new Row(1000)).get() > 0
+                  && THREADS.contains("paxos-client-callbacks"));
     }
   }
 
@@ -148,7 +147,7 @@ class ContextLoaderTest {
     CompletableFuture<Row> expired = new CompletableFuture<>();
 
     RetryTimer.SYSTEM.after(1, () -> retried.complete(new Row(1)));
-    var unused = RetryTimer.SYSTEM.schedule(1_000_000, () -> expired.complete(new Row(2)));
+    var _ = RetryTimer.SYSTEM.schedule(1_000_000, () -> expired.complete(new Row(2)));
 
     CompletableFuture.allOf(retried, expired).get();
   }

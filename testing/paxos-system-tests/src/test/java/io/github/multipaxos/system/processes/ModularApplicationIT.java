@@ -251,11 +251,11 @@ class ModularApplicationIT {
             .replace(
                 "state().last().set(add);",
                 """
-            state().last().set(add);
-            for (int i = 0; i < 10_000; i++) { // enough to open the database
-              state().counts().put(new Key("b".repeat(100), i), 0L);
-            }
-            """);
+                state().last().set(add);
+                for (int i = 0; i < 10_000; i++) { // enough to open the database
+                  state().counts().put(new Key("b".repeat(100), i), 0L);
+                }
+                """);
 
     assertThat(compileAndRun(module, source))
         .contains(

@@ -66,22 +66,6 @@ class UsingPagesTest {
           .collect(Collectors.joining());
 
   /** Declares what the text around the snippets introduces. */
-  private static final String SNIPPET =
-      """
-      class Snippet%d {
-        Replica<Bank.State, Bank.Request, Object> bank;
-        ServiceMachine<Long, Long, Long> machine;
-        Settings settings;
-        Executor executor;
-        void sendReceipt(String account, long balance) {}
-        %s
-      }
-      """;
-
-  private static final String STATEMENTS =
-      "AutoCloseable run(Replica<Bank.State, Bank.Request, Object> given) throws Exception {"
-          + " this.bank = given; %s%n return bank; }";
-
   private static final List<String> snippets = new ArrayList<>();
 
   @TempDir private static Path directory;
@@ -95,9 +79,25 @@ class UsingPagesTest {
     for (String page : PAGES) {
       for (String block : javaBlocks(page)) {
         String code = block.strip().replace("Path.of(\"", "Path.of(\"" + folder());
-        String member = code.matches("(?s)(public )?static .*") ? code : STATEMENTS.formatted(code);
+        String member =
+            code.matches("(?s)(public )?static .*")
+                ? code
+                : "AutoCloseable run(Replica<Bank.State, Bank.Request, Object> given) throws Exception {"
+                    + " this.bank = given; %s%n return bank; }".formatted(code);
         source.append(
-            code.startsWith("class ") ? code : SNIPPET.formatted(snippets.size(), member));
+            code.startsWith("class ")
+                ? code
+                : """
+                class Snippet%d {
+                  Replica<Bank.State, Bank.Request, Object> bank;
+                  ServiceMachine<Long, Long, Long> machine;
+                  Settings settings;
+                  Executor executor;
+                  void sendReceipt(String account, long balance) {}
+                  %s
+                }
+                """
+                    .formatted(snippets.size(), member));
         snippets.add(code);
       }
     }

@@ -125,7 +125,7 @@ class ReleaseTableTest {
       Set<Character> expected = new TreeSet<>();
       letters.chars().filter(Character::isLetter).forEach(it -> expected.add((char) it));
       if (expected.remove('A') && isService) {
-        return Set.of('S');
+        return new TreeSet<>(Set.of('S'));
       }
       expected.removeIf(it -> Character.isLowerCase(it) && rollout != Rollout.COMPLETE);
       expected.removeIf(it -> (it == 'C' || it == 'c' || it == 'L') && !isService);

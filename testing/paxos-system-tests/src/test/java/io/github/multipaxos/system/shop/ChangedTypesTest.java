@@ -98,7 +98,7 @@ class ChangedTypesTest {
   record Small(int count) {}
 
   /** The state's type of a release, and how that keeps the count. */
-  private record Shape<S>(Class<S> type, LongFunction<S> of, ToLongFunction<S> count) {}
+  record Shape<S>(Class<S> type, LongFunction<S> of, ToLongFunction<S> count) {}
 
   private static final Optional<String> NOTE = Optional.of("note");
   private static final Shape<State> STATE =

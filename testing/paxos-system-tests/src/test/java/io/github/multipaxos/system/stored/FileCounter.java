@@ -66,6 +66,6 @@ final class FileCounter implements StateMachine<Long, Long>, DiskState {
     if (Files.exists(directory.resolve("counter"))) {
       DiskState.linkOrCopy(directory.resolve("counter"), file);
     }
-    var unused = open();
+    var _ = open();
   }
 }

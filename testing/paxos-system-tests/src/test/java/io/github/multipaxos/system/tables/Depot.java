@@ -151,7 +151,7 @@ final class Depot extends TableMachine<Depot.State, Depot.Request, Depot.Result>
   }
 
   static void serve(Replica<?, ?, ?> replica) throws InterruptedException {
-    var unused = replica.whenReady().thenRun(() -> System.out.println("READY"));
+    var _ = replica.whenReady().thenRun(() -> System.out.println("READY"));
     replica.awaitStop().ifPresent(System.out::println);
     System.exit(1);
   }

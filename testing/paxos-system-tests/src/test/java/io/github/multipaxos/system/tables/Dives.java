@@ -94,7 +94,7 @@ final class Dives extends TableMachine<Dives.State, Dives.Dive, Boolean> {
     try {
       climb(dive, at);
     } catch (VirtualMachineError | BootstrapMethodError | RuntimeException overflowOrItsWrapper) {
-      var unused = use(dive, at);
+      var _ = use(dive, at);
     }
   }
 
@@ -111,20 +111,28 @@ final class Dives extends TableMachine<Dives.State, Dives.Dive, Boolean> {
 
   /** Returns whether the state was as it must be. A switch would initialize a class of its own. */
   private boolean use(Dive dive, Moment at) {
-    if (dive.use == Use.PUT) {
-      return state().rows().put(dive.key, ROW) == null;
-    } else if (dive.use == Use.GET) {
-      return state().rows().get(0).id.equals(ROW.id);
-    } else if (dive.use == Use.PUBLISH) {
-      publish("row", ROW);
-      return true;
-    } else if (dive.use == Use.SCAN) {
-      return state().rows().tailMap(0).entrySet().iterator().next().getKey() == 0;
-    } else if (dive.use == Use.SCHEDULE) {
-      state().timers().schedule(dive.key, Long.MAX_VALUE - 1);
-      return state().tokens().next(at) > 0;
+    switch (dive.use) {
+      case Use.PUT -> {
+        return state().rows().put(dive.key, ROW) == null;
+      }
+      case Use.GET -> {
+        return state().rows().get(0).id.equals(ROW.id);
+      }
+      case Use.PUBLISH -> {
+        publish("row", ROW);
+        return true;
+      }
+      case Use.SCAN -> {
+        return state().rows().tailMap(0).entrySet().iterator().next().getKey() == 0;
+      }
+      case Use.SCHEDULE -> {
+        state().timers().schedule(dive.key, Long.MAX_VALUE - 1);
+        return state().tokens().next(at) > 0;
+      }
+      default -> {
+        return state().rows().put(-1, ROW) == null && state().rows().remove(-1) != null;
+      }
     }
-    return state().rows().put(-1, ROW) == null && state().rows().remove(-1) != null;
   }
 
   public static void main(String[] settings) throws Exception {

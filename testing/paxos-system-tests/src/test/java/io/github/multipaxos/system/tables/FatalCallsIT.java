@@ -24,7 +24,7 @@ class FatalCallsIT {
       throws IOException {
     cluster.restart();
     cluster.exec(Op.COUNT.of(0));
-    var unused = cluster.client().exec(fatal);
+    var _ = cluster.client().exec(fatal);
     var stopped = cluster.members;
     if (fatal.op() == Op.ALLOCATE) {
       awaitLossOfQuorum(cluster);
@@ -66,11 +66,10 @@ class FatalCallsIT {
       cluster.members.forEach(it -> it.settings.add(setting));
       cluster.restart();
       for (var member : cluster.members) {
-        await(
-            () -> {
-              String status = member.status();
-              return status.contains("skipped:") && !status.contains("skip-commands");
-            });
+        await(() -> {
+          String status = member.status();
+          return status.contains("skipped:") && !status.contains("skip-commands");
+        });
       }
 
       assertServesWithout(setting, cluster, fatal);

@@ -56,7 +56,7 @@ class OverflowIT {
         warm.restart();
       }
 
-      var unused = outcome(cluster.client().exec(deep)); // It depends on the member that answers.
+      var _ = outcome(cluster.client().exec(deep)); // It depends on the member that answers.
       var cold = cluster.member(3);
       cold.awaitOutput("the state of node 3 .*differs");
       cold.process.awaitExit();

@@ -59,7 +59,7 @@ final class Shop extends TableMachine<Shop.State, Shop.Request, Object> {
 
   public static void main(String[] settings) throws Exception {
     var replica = Replica.start(new Shop(), Depot.settings(settings));
-    var unused =
+    var _ =
         replica.deliver(
             State::mails,
             (batch, grant) -> batch.values().forEach(it -> System.out.println("MAILED " + it)));

@@ -12,6 +12,7 @@ import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +67,9 @@ final class Till extends TableMachine<Till.State, Till.Request, Object> {
 
     public static void main(String[] args) {
       String name = args[0];
-      var end = CompletableFuture.supplyAsync(() -> new Scanner(System.in, "UTF-8").hasNext());
+      var end =
+          CompletableFuture.supplyAsync(
+              () -> new Scanner(System.in, StandardCharsets.UTF_8).hasNext());
       var options = ClientOptions.defaults().withTimeout(PATIENCE).withTtl(PATIENCE);
       try (var client =
           RemoteClient.builder(new Till().service()).options(options).seeds(args[1]).start()) {

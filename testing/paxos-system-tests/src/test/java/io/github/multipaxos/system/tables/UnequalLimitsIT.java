@@ -71,7 +71,7 @@ class UnequalLimitsIT {
     void serve(String[] settings) throws Exception {
       var replica = Replica.start(this, Depot.settings(settings));
       if (Boolean.getBoolean("delivers")) {
-        var unused = replica.deliver(Parts::outbox, Op.CANCEL::of, (batch, grant) -> {});
+        var _ = replica.deliver(Parts::outbox, Op.CANCEL::of, (batch, grant) -> {});
       }
       Depot.serve(replica);
     }

@@ -93,11 +93,10 @@ final class DirectRuns<C, R> {
   private Trace run(Layout layout) throws IOException {
     Image.EMPTY.writeTo(directory);
     Trace trace = new Trace(new ArrayList<>(), new ArrayList<>());
-    withClearedStore(
-        instance -> {
-          apply(instance, layout, trace);
-          return null;
-        });
+    withClearedStore(instance -> {
+      apply(instance, layout, trace);
+      return null;
+    });
     return trace;
   }
 
@@ -138,7 +137,7 @@ final class DirectRuns<C, R> {
     Path nothing = directory.resolveSibling("nothing");
     Image.EMPTY.writeTo(nothing);
     try (Subject.Instance<C, R> instance = subject.create(directory)) {
-      var unused = instance.store().open();
+      var _ = instance.store().open();
       instance.store().restoreFrom(nothing);
       return task.run(instance);
     } catch (Defect e) {

@@ -43,6 +43,7 @@ class SharedPortConformanceTest extends NettyTransportConformanceTest {
   @Test
   @ResourceLock(Resources.GLOBAL)
   @Override
+  @SuppressWarnings("JUnitMethodInvoked") // It repeats that test under other conditions.
   public void endsAllThreadsOnClose() throws Exception {
     closesHosts = true;
     super.endsAllThreadsOnClose();
@@ -51,6 +52,7 @@ class SharedPortConformanceTest extends NettyTransportConformanceTest {
   /** So does the address. */
   @Test
   @Override
+  @SuppressWarnings("JUnitMethodInvoked") // It repeats that test under other conditions.
   public void refusesToStartOnAnAddressInUse() throws Exception {
     closesHosts = true;
     super.refusesToStartOnAnAddressInUse();

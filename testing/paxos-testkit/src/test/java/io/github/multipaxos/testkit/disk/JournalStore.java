@@ -74,6 +74,6 @@ final class JournalStore extends Tallies {
     } else {
       Files.copy(received, journal);
     }
-    var unused = open();
+    var _ = open();
   }
 }

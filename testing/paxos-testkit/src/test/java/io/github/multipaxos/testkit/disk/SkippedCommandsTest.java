@@ -262,7 +262,7 @@ class SkippedCommandsTest {
     /** Proposes commands in one batch, and returns the error with which node 1 stops. */
     String stopWith(List<C> commands) {
       for (C command : commands) {
-        var unused = node(1).urgent().propose(command); // admission would hold some back
+        var _ = node(1).urgent().propose(command); // admission would hold some back
       }
       return failure(1);
     }
@@ -862,10 +862,9 @@ class SkippedCommandsTest {
     assertThat(list.get("skip-commands", CommandName::parseAll))
         .contains(List.of(new CommandName(7, 0xab), new CommandName(17, 0xab)));
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                PaxosNode.builder(new Text(), CODEC)
-                    .settings(Settings.of(Map.of("PAXOS_SKIP_COMMANDS", "7-00ab"), "paxos")))
+        .isThrownBy(() ->
+            PaxosNode.builder(new Text(), CODEC)
+                .settings(Settings.of(Map.of("PAXOS_SKIP_COMMANDS", "7-00ab"), "paxos")))
         .withMessageContainingAll("PAXOS_SKIP_COMMANDS", "copy the value from the error");
   }
 

@@ -126,7 +126,7 @@ class StoresInAClusterTest {
     Storm<Long, Long> storm = new Storm<>(subject, (machine, builder) -> {}, replicas, root, seed);
     for (long round = 0; round < ROUNDS; round++) {
       for (CompletableFuture<Long> result : storm.propose(List.of(2 * round + 1, 2 * round + 2))) {
-        var unused = result.thenAccept(answered::add);
+        var _ = result.thenAccept(answered::add);
       }
       storm.disturb();
     }
@@ -155,7 +155,7 @@ class StoresInAClusterTest {
                   it -> new SessionCommand.Exec<>(session, it, Math.max(0, it - 30), it))
               .toList();
       for (CompletableFuture<SessionReply<Long>> result : storm.propose(commands)) {
-        var unused = result.thenAccept(this::onReply);
+        var _ = result.thenAccept(this::onReply);
       }
       storm.disturb();
     }

@@ -181,7 +181,7 @@ final class Storm<C, R> {
 
   private void requestSnapshots() {
     for (int running : stores.keySet()) {
-      var unused = nodes.node(running).snapshot();
+      var _ = nodes.node(running).snapshot();
     }
   }
 

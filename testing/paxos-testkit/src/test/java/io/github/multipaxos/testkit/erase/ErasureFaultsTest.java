@@ -61,7 +61,7 @@ class ErasureFaultsTest {
     cluster.node(1).erase().join();
     cluster.write("ann", SECRET.repeat(3));
     cluster.write("ann", "");
-    var unused = cluster.node(1).erase();
+    var _ = cluster.node(1).erase();
     cluster.driver.await("the request", () -> !cluster.node(3).details().erasing().isEmpty());
     cluster.driver.advance(Duration.ofMillis(50)); // Member 3 reports that it has begun.
     cluster.crash(3, /* isPowerLost= */ false);
@@ -121,13 +121,13 @@ class ErasureFaultsTest {
       } else if (action < 6) {
         cluster.nodes.network().healAll();
       } else if (action < 8) {
-        var unused = eraseAndCheck(cluster, id, List.copyOf(deleted), broken);
+        var _ = eraseAndCheck(cluster, id, List.copyOf(deleted), broken);
       } else if (action < 14) {
-        var unused =
+        var _ =
             cluster.node(id).propose(key + "=kept").thenRun(() -> acknowledged.put(key, "kept"));
       } else {
         var node = cluster.node(id);
-        var unused =
+        var _ =
             node.propose(key + "=" + key.repeat(3))
                 .thenCompose(size -> node.propose(key + "="))
                 .thenRun(() -> deleted.add(key));
@@ -155,16 +155,15 @@ class ErasureFaultsTest {
     return cluster
         .node(id)
         .erase(ErasureOptions.defaults())
-        .thenApply(
-            erasure -> {
-              for (NodeId member : erasure.erased()) {
-                for (String key : deleted) {
-                  cluster
-                      .filesWith(key, member.value())
-                      .forEach(file -> broken.add(key + " in " + file + " of " + member));
-                }
-              }
-              return erasure;
-            });
+        .thenApply(erasure -> {
+          for (NodeId member : erasure.erased()) {
+            for (String key : deleted) {
+              cluster
+                  .filesWith(key, member.value())
+                  .forEach(file -> broken.add(key + " in " + file + " of " + member));
+            }
+          }
+          return erasure;
+        });
   }
 }

@@ -86,19 +86,18 @@ class AdmissionTest {
       long began = cluster.driver().nanos();
       offered++;
       shedAtOnce += operation.isCompletedExceptionally() ? 1 : 0;
-      var unused =
-          operation.whenComplete(
-              (result, failure) -> {
-                if (failure == null) {
-                  done++;
-                  slowestNanos = Math.max(slowestNanos, cluster.driver().nanos() - began);
-                } else if (failure instanceof RejectedException it
-                    && it.code().equals(ErrorCodes.OVERLOADED)) {
-                  shed++;
-                } else {
-                  other++;
-                }
-              });
+      var _ =
+          operation.whenComplete((result, failure) -> {
+            if (failure == null) {
+              done++;
+              slowestNanos = Math.max(slowestNanos, cluster.driver().nanos() - began);
+            } else if (failure instanceof RejectedException it
+                && it.code().equals(ErrorCodes.OVERLOADED)) {
+              shed++;
+            } else {
+              other++;
+            }
+          });
     }
 
     void assertAllDoneWithin(Duration limit) {
@@ -126,7 +125,7 @@ class AdmissionTest {
   private CompletableFuture<Long> propose(PaxosNode<Long, Long> node, Duration timeout) {
     int number = numbered++;
     CompletableFuture<Long> result = node.propose((long) number, timeout);
-    var unused =
+    var _ =
         result.whenComplete(
             (it, failure) -> rejected.set(number, failure instanceof RejectedException));
     return result;
@@ -229,7 +228,7 @@ class AdmissionTest {
     }
     List<Long> order = new ArrayList<>();
     for (int i = 0; i < 30 * CAPACITY; i++) {
-      var unused = propose(2, ofSeconds(60)).thenAccept(order::add);
+      var _ = propose(2, ofSeconds(60)).thenAccept(order::add);
     }
     cluster.advance(ofSeconds(5));
 
@@ -274,7 +273,7 @@ class AdmissionTest {
   @Test
   void forgetsOneSlowCommand() {
     costs[1] = 10_000_000_000L;
-    var unused = propose(1, TIMEOUT);
+    var _ = propose(1, TIMEOUT);
     cluster.advance(ofMillis(100));
     costs[1] = COST;
     offer(CAPACITY / 2, 14, i -> propose(1, TIMEOUT));

@@ -101,11 +101,10 @@ class LeaderTaskTest {
     BlockingQueue<Boolean> starts = new LinkedBlockingQueue<>();
     cluster
         .node(1)
-        .whileLeading(
-            grant -> {
-              starts.add(mayReturn.isDone());
-              mayReturn.join();
-            });
+        .whileLeading(grant -> {
+          starts.add(mayReturn.isDone());
+          mayReturn.join();
+        });
     register(1);
     starts.take();
     runs.take();
@@ -144,7 +143,7 @@ class LeaderTaskTest {
     Run run = runs.take();
 
     cluster.machine(1).isFragile = true;
-    var unused = cluster.node(1).propose(Alarms.CRASH);
+    var _ = cluster.node(1).propose(Alarms.CRASH);
 
     run.assertEnds();
   }
@@ -168,13 +167,12 @@ class LeaderTaskTest {
     AtomicInteger attempts = new AtomicInteger();
     cluster
         .node(1)
-        .whileLeading(
-            grant -> {
-              if (attempts.incrementAndGet() == 1) {
-                throw new IllegalStateException("a bug");
-              }
-              runUntilInterrupted(1, grant, "");
-            });
+        .whileLeading(grant -> {
+          if (attempts.incrementAndGet() == 1) {
+            throw new IllegalStateException("a bug");
+          }
+          runUntilInterrupted(1, grant, "");
+        });
 
     assertThat(runs.take().grant.token()).isEqualTo(kept.token());
     assertThat(returning).isEmpty();

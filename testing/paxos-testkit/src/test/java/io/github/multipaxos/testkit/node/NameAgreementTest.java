@@ -235,7 +235,7 @@ class NameAgreementTest {
     assertThat(propose(3, -1)).isCompleted();
 
     join(4, OLD);
-    var unused = change(3, to -> to.add(4, "memory:4"));
+    var _ = change(3, to -> to.add(4, "memory:4"));
 
     assertThat(cluster.node(4).details().failure())
         .get()
@@ -399,15 +399,13 @@ class NameAgreementTest {
     assertThat(histories.values())
         .allSatisfy(it -> assertThat(it.applied).isEqualTo(newest.applied));
     assertThat(newest.applied).doesNotHaveDuplicates();
-    results.forEach(
-        (command, result) -> {
-          if (failureOf(result) instanceof RejectedException rejected) {
-            assertThat(newest.applied).doesNotContain(command);
-            assertThat(command < 0 || !rejected.code().equals(ErrorCodes.UNREADABLE_COMMAND))
-                .isTrue();
-          } else if (result.isDone() && !result.isCompletedExceptionally()) {
-            assertThat(newest.applied).contains(command);
-          }
-        });
+    results.forEach((command, result) -> {
+      if (failureOf(result) instanceof RejectedException rejected) {
+        assertThat(newest.applied).doesNotContain(command);
+        assertThat(command < 0 || !rejected.code().equals(ErrorCodes.UNREADABLE_COMMAND)).isTrue();
+      } else if (result.isDone() && !result.isCompletedExceptionally()) {
+        assertThat(newest.applied).contains(command);
+      }
+    });
   }
 }

@@ -254,7 +254,7 @@ class NewReleaseTest {
 
     List<CompletableFuture<Long>> reads = new ArrayList<>();
     for (int millis = 0; millis < 3000; millis++) {
-      var unused = cluster.node(1).propose(1L);
+      var _ = cluster.node(1).propose(1L);
       if (millis % 100 == 0 && millis < 1000) {
         reads.add(read(2, Consistency.LOCAL));
       }
@@ -351,7 +351,7 @@ class NewReleaseTest {
   void aRollbackDoesNotShowTheSnapshotOfTheWrongRelease() {
     found(3);
     upgrade(2);
-    var unused = cluster.node(2).propose(LARGE);
+    var _ = cluster.node(2).propose(LARGE);
     driver.await(() -> accounts.get(2).balance == 109);
     driver.await(cluster.node(2).snapshot());
 

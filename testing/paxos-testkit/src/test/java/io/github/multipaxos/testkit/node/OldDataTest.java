@@ -125,7 +125,7 @@ class OldDataTest {
     wrongMember = 2;
     writeAt(Levels.upTo(11));
     driver.await(cluster.node(1).changeMembers(to -> to.addWitness(3, "memory:3")));
-    var unused = cluster.node(1).propose(MISTAKEN, SETTLED);
+    var _ = cluster.node(1).propose(MISTAKEN, SETTLED);
     driver.advance(SETTLED);
     assertThat(cluster.node(1).details().warnings())
         .map(NodeWarning::code)

@@ -33,7 +33,7 @@ class OverlappedBatchesTest {
     cluster.process(1).pause(); // the test takes the steps
     SteppedNode<?, ?> steps = cluster.process(1).stepped();
     for (long command = 0; command < 3 * BATCH; command++) {
-      var unused = node.propose(command, TIMEOUT).thenAccept(results::add).thenRun(caller);
+      var _ = node.propose(command, TIMEOUT).thenAccept(results::add).thenRun(caller);
     }
     steps.runOnce();
     cluster.driver().settle(); // syncs the log
@@ -52,7 +52,7 @@ class OverlappedBatchesTest {
   }
 
   private void proposeAgain() {
-    var unused = node.propose(-1L, TIMEOUT);
+    var _ = node.propose(-1L, TIMEOUT);
   }
 
   @Test

@@ -151,9 +151,8 @@ class PacingTest {
     List<Event> paces = new ArrayList<>();
     cluster
         .process(1)
-        .observe(
-            (core, events, effects) ->
-                events.stream().filter(Event.Pace.class::isInstance).forEach(paces::add));
+        .observe((core, events, effects) ->
+            events.stream().filter(Event.Pace.class::isInstance).forEach(paces::add));
     members.write(2, SATURATING);
 
     members.pass(20);
@@ -592,7 +591,7 @@ class PacingTest {
   void aReplacementThatTheFloorWouldNotHelpSlowsNobody() {
     OpenLoad load = saturate(1);
 
-    var unused = replace(15);
+    var _ = replace(15);
 
     assertSlowsNobodyAndIsReported(load, 4, "It applies 15 commands a second");
   }
@@ -600,7 +599,7 @@ class PacingTest {
   @Test
   void aJoinerThatSaysNothingIsReported() {
     saturate(1);
-    var unused = replace(SPEED);
+    var _ = replace(SPEED);
     members.pass(2);
 
     cluster.process(4).pause();

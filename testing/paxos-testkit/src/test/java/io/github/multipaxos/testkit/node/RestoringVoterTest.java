@@ -6,8 +6,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
@@ -28,6 +26,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rule E15 in virtual time. Node 1 leads at first, and every node has a snapshot. */
 class RestoringVoterTest {
@@ -242,7 +242,7 @@ class RestoringVoterTest {
   @Test
   void takesPartInAnErasureAfterTheRestore() throws IOException {
     restart(3);
-    var unused = cluster.node(1).erase();
+    var _ = cluster.node(1).erase();
     writeForSeconds(1, 20);
     assertThat(cluster.node(1).details().erasing()).containsExactly(NodeId.of(3));
 
@@ -265,7 +265,7 @@ class RestoringVoterTest {
     cluster.process(1).stepped().restore();
     cluster.process(2).stepped().restore();
     cluster.advance(Duration.ofMillis(300));
-    var unused = cluster.node(1).changeMembers(MembershipEdit::upgrade);
+    var _ = cluster.node(1).changeMembers(MembershipEdit::upgrade);
     cluster.advance(ofSeconds(20));
 
     assertThat(cluster.node(3).details().role()).isEqualTo(Role.FOLLOWER);

@@ -123,10 +123,8 @@ interface Runner extends Waiter, AutoCloseable {
     @Override
     public Optional<DrivenNode> place(PaxosNode.Builder<?, ?> builder, NodeId id) {
       clock.attach(builder);
-      host.ifPresent(
-          it ->
-              NodeBuilder.of(builder)
-                  .placeIn(it.tenancy("n" + id, new Guest<PaxosNode<?, ?>>() {})));
+      host.ifPresent(it ->
+          NodeBuilder.of(builder).placeIn(it.tenancy("n" + id, new Guest<PaxosNode<?, ?>>() {})));
       return Optional.empty();
     }
 
@@ -147,7 +145,7 @@ interface Runner extends Waiter, AutoCloseable {
 
     @Override
     public void after(Duration delay, Runnable task) {
-      var unused = clients.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = clients.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override

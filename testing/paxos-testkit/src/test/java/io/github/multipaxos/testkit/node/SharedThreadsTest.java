@@ -119,16 +119,15 @@ class SharedThreadsTest {
     do { // a future that has failed already runs the callback here
       CompletableFuture<Boolean> runs = new CompletableFuture<>();
       isOnNode = runs;
-      var unused =
+      var _ =
           group
               .propose("x", Duration.ofMillis(20))
-              .whenComplete(
-                  (result, failure) -> {
-                    runs.complete(!Thread.currentThread().equals(test));
-                    if (runs.join()) {
-                      gate.pass();
-                    }
-                  });
+              .whenComplete((result, failure) -> {
+                runs.complete(!Thread.currentThread().equals(test));
+                if (runs.join()) {
+                  gate.pass();
+                }
+              });
     } while (!isOnNode.join());
   }
 
@@ -140,7 +139,7 @@ class SharedThreadsTest {
         IntStream.range(0, 8).mapToObj(i -> started(group())).toList();
     for (int i = 0; i < groups.size(); i += 4) {
       groups.get(i).machine().holdUp("hangs", gate());
-      var unused = groups.get(i).propose("hangs");
+      var _ = groups.get(i).propose("hangs");
       groups.get(i + 1).machine().beforeWriting(gate()::pass);
       var unusedSlot = groups.get(i + 1).node().snapshot();
       groups.get(i + 2).machine().beforeCapture(gate()::pass);
@@ -149,11 +148,10 @@ class SharedThreadsTest {
       var unusedResult =
           groups
               .get(i + 3)
-              .read(
-                  machine -> {
-                    querying.pass();
-                    return 0;
-                  });
+              .read(machine -> {
+                querying.pass();
+                return 0;
+              });
     }
     group().listener(event -> listening.pass()).start();
     hangInCallbackOfFailure(withoutQuorum(), gate());
@@ -176,17 +174,16 @@ class SharedThreadsTest {
       Journal journal = group.machine();
       List<Stint> own = new CopyOnWriteArrayList<>();
       stints.put(journal, own);
-      journal.beforeEach(
-          command -> {
-            own.add(
-                latest.compute(
-                    Thread.currentThread(),
-                    (thread, last) ->
-                        last != null && last.of().equals(journal)
-                            ? last
-                            : new Stint(journal, new Object())));
-            LockSupport.parkNanos(1_000_000);
-          });
+      journal.beforeEach(command -> {
+        own.add(
+            latest.compute(
+                Thread.currentThread(),
+                (thread, last) ->
+                    last != null && last.of().equals(journal)
+                        ? last
+                        : new Stint(journal, new Object())));
+        LockSupport.parkNanos(1_000_000);
+      });
     }
 
     Waiter.POLLING.await(
@@ -207,10 +204,9 @@ class SharedThreadsTest {
     List<Journal.Entry> slow =
         journal.entries().stream().filter(it -> it.command().equals("slow")).toList();
     return IntStream.range(1, slow.size())
-        .anyMatch(
-            i ->
-                slow.get(i).at().slot() == slow.get(i - 1).at().slot()
-                    && !stints.get(i).equals(stints.get(i - 1)));
+        .anyMatch(i ->
+            slow.get(i).at().slot() == slow.get(i - 1).at().slot()
+                && !stints.get(i).equals(stints.get(i - 1)));
   }
 
   @Test
@@ -237,12 +233,11 @@ class SharedThreadsTest {
     TestMember<Journal> broken = started(group());
     broken
         .machine()
-        .beforeEach(
-            command -> {
-              throw new IllegalStateException("a bug");
-            });
+        .beforeEach(command -> {
+          throw new IllegalStateException("a bug");
+        });
 
-    var unused = broken.propose("x");
+    var _ = broken.propose("x");
 
     assertThat(broken.awaitFailure()).contains("a bug");
     assertThat(OperationResult.of(healthy.propose("x")).isDone()).isTrue();
@@ -259,11 +254,10 @@ class SharedThreadsTest {
     Observations<OperationResult> results = new Observations<>();
     group
         .machine()
-        .beforeEach(
-            command -> {
-              assertThatIllegalStateException().isThrownBy(never::join);
-              results.add(OperationResult.of(other.propose("inside")));
-            });
+        .beforeEach(command -> {
+          assertThatIllegalStateException().isThrownBy(never::join);
+          results.add(OperationResult.of(other.propose("inside")));
+        });
 
     assertThat(OperationResult.of(group.propose("x")).isDone()).isTrue();
 
@@ -278,12 +272,11 @@ class SharedThreadsTest {
     TestMember<Journal> group = started(hosted(THREADS.quick(1), 1, isApart));
     group
         .machine()
-        .beforeEach(
-            command -> {
-              throw new OutOfMemoryError("Java heap space");
-            });
+        .beforeEach(command -> {
+          throw new OutOfMemoryError("Java heap space");
+        });
 
-    var unused = group.propose("x");
+    var _ = group.propose("x");
 
     assertThat(other.awaitFailure()).contains("group g2", "OutOfMemoryError");
     assertThat(fatal.join()).isEqualTo(other.awaitFailure());
@@ -296,21 +289,20 @@ class SharedThreadsTest {
     CompletableFuture<LocalNode> node = new CompletableFuture<>();
     TestMember<Journal> emptied =
         group()
-            .transport(
-                plain ->
-                    new ForwardingTransport(plain) {
-                      @Override
-                      public Handshake handshake(Identity self, String address, PeerMemory peers) {
-                        Handshake handshake = super.handshake(self, address, peers);
-                        node.complete(LocalNode.of(handshake));
-                        return handshake;
-                      }
+            .transport(plain ->
+                new ForwardingTransport(plain) {
+                  @Override
+                  public Handshake handshake(Identity self, String address, PeerMemory peers) {
+                    Handshake handshake = super.handshake(self, address, peers);
+                    node.complete(LocalNode.of(handshake));
+                    return handshake;
+                  }
 
-                      @Override
-                      public Duration redialTime() {
-                        return Duration.ofHours(1);
-                      }
-                    });
+                  @Override
+                  public Duration redialTime() {
+                    return Duration.ofHours(1);
+                  }
+                });
     emptied.start();
 
     node.join().mistaken(NodeId.of(4), 901, new TreeSet<>(), new VoterDirectories(new TreeMap<>()));

@@ -64,7 +64,7 @@ class UnfitLeaderTest {
   void aLeaderWhoseDiskHangsGivesWayToAMajorityThatReturns() {
     cluster.kill(3);
     cluster.disk(1).stallSyncs();
-    var unused = cluster.node(2).propose(1L);
+    var _ = cluster.node(2).propose(1L);
     members.pass(6);
 
     members.restart(3, 1000);

@@ -80,7 +80,7 @@ class WakeUpTest {
   @Test
   void stopsANodeWhoseDeadlineThrows() throws InterruptedException {
     cluster.machine(3).hasBrokenDeadline = true;
-    var unused = cluster.node(1).propose(IN_AN_HOUR);
+    var _ = cluster.node(1).propose(IN_AN_HOUR);
 
     assertThat(cluster.node(3).awaitStop().orElseThrow()).contains("wakeUp(…)", "a bug");
   }

@@ -121,7 +121,7 @@ class WatchTest {
     Watcher ofFailed = watch(1, "");
     Watcher ofClosed = watch(2, "");
     cluster.machine(1).isFragile = true;
-    var unused = cluster.node(1).propose(Alarms.CRASH);
+    var _ = cluster.node(1).propose(Alarms.CRASH);
     assertThat(cluster.driver().await(ofFailed.end)).isInstanceOf(RejectedException.class);
 
     cluster.node(2).close();

@@ -35,7 +35,7 @@ final class DrivenTasks implements SteppedTask.Simulator {
   @Override
   public void run(SteppedTask task, Grant grant, Runnable onReturn) {
     Term term = new Term(task, onReturn);
-    var unused = grant.lost().thenRun(term::end);
+    var _ = grant.lost().thenRun(term::end);
     term.follow(Next.after(0, () -> task.begin(grant)));
   }
 
@@ -59,7 +59,7 @@ final class DrivenTasks implements SteppedTask.Simulator {
       if (next.awaited() == null) {
         plan.run();
       } else {
-        var unused = next.awaited().whenComplete((result, failure) -> plan.run());
+        var _ = next.awaited().whenComplete((result, failure) -> plan.run());
       }
     }
 

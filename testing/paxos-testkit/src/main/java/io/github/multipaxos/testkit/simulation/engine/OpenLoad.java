@@ -57,17 +57,16 @@ public final class OpenLoad {
     long began = driver.nanos();
     open++;
     tally.onSent();
-    var unused =
+    var _ =
         call.apply(timeout)
-            .whenComplete(
-                (result, thrown) -> {
-                  open--;
-                  if (thrown == null) {
-                    tally.onSuccess(began, driver.nanos());
-                  } else {
-                    tally.onFailure(thrown);
-                  }
-                });
+            .whenComplete((result, thrown) -> {
+              open--;
+              if (thrown == null) {
+                tally.onSuccess(began, driver.nanos());
+              } else {
+                tally.onFailure(thrown);
+              }
+            });
   }
 
   /** Returns how many calls have not ended. */

@@ -41,21 +41,18 @@ final class Clients {
     long before = directory.owner().map(it -> acknowledged.getOrDefault(it, 0L)).orElse(0L);
     CompletableFuture<Ledger.State> answer =
         isWrite ? process.get().write(site.random().nextLong()) : process.get().read();
-    var unused =
-        answer.thenAccept(
-            state -> {
-              answered++;
-              machine.onActed(isWrite ? "acknowledges a write" : "answers a linearizable read");
-              if (canTellLeaders(directory) && state.commands() < before + (isWrite ? 1 : 0)) {
-                site.fail(
-                    "I11",
-                    machine + " answers " + state + " after " + before + " acknowledged commands");
-              }
-              directory
-                  .owner()
-                  .ifPresent(it -> acknowledged.merge(it, state.commands(), Math::max));
-              then.run();
-            });
+    var _ =
+        answer.thenAccept(state -> {
+          answered++;
+          machine.onActed(isWrite ? "acknowledges a write" : "answers a linearizable read");
+          if (canTellLeaders(directory) && state.commands() < before + (isWrite ? 1 : 0)) {
+            site.fail(
+                "I11",
+                machine + " answers " + state + " after " + before + " acknowledged commands");
+          }
+          directory.owner().ifPresent(it -> acknowledged.merge(it, state.commands(), Math::max));
+          then.run();
+        });
   }
 
   /** Returns whether the node can tell its leader from that of another cluster (rule N12). */

@@ -151,10 +151,9 @@ public final class MinoritySearch {
   private void watch(String action, CompletableFuture<?> outcome) {
     verdict.count("operator " + action);
     verdict.tell("the operator " + action);
-    var unused =
-        outcome.whenComplete(
-            (result, error) ->
-                verdict.tell("the operator " + action + ": " + (error == null ? "done" : error)));
+    var _ =
+        outcome.whenComplete((result, error) ->
+            verdict.tell("the operator " + action + ": " + (error == null ? "done" : error)));
   }
 
   private Report report(Writers writers, Duration faulty) {

@@ -77,19 +77,18 @@ final class Writers {
 
   private void propose(PaxosNode<Long, Long> node, Runnable onAnswer, Consumer<Throwable> onError) {
     long command = firstCommand + requested++;
-    var unused =
+    var _ =
         node.propose(command, TIMEOUT)
-            .whenComplete(
-                (place, error) -> {
-                  if (error == null) {
-                    answered++;
-                    cluster.ledger().onAnswered(command, place.intValue());
-                    onAnswer.run();
-                  } else {
-                    onFailed(command, error);
-                    onError.accept(error);
-                  }
-                });
+            .whenComplete((place, error) -> {
+              if (error == null) {
+                answered++;
+                cluster.ledger().onAnswered(command, place.intValue());
+                onAnswer.run();
+              } else {
+                onFailed(command, error);
+                onError.accept(error);
+              }
+            });
   }
 
   private void onFailed(long command, Throwable error) {

@@ -77,7 +77,7 @@ public final class DisputeSearch {
   private void play() {
     offerLoad();
     cluster.driver.advance(millis(0, 1500));
-    var unused = cluster.node(1).propose(CanaryCluster.FAULTY);
+    var _ = cluster.node(1).propose(CanaryCluster.FAULTY);
     reach(Step.DIVERGED, () -> cluster.count(canary) > CanaryCluster.ERROR);
     reach(Step.SEEN, () -> cluster.running.stream().anyMatch(cluster::isDisputed));
     reach(Step.PROPOSED, () -> cluster.proposed.contains(Kind.DISPUTED));
@@ -108,7 +108,7 @@ public final class DisputeSearch {
             .members()
             .members()
             .containsKey(NodeId.of(canary))) {
-      var unused = cluster.node(sound).changeMembers(to -> to.remove(canary));
+      var _ = cluster.node(sound).changeMembers(to -> to.remove(canary));
     }
     cluster.driver.after(Duration.ofSeconds(3), this::removeCanary);
   }
@@ -161,15 +161,14 @@ public final class DisputeSearch {
     long before = acknowledged;
     var answer =
         isCommand ? cluster.node(id).propose("next") : cluster.read(id, Consistency.LINEARIZABLE);
-    var unused =
-        answer.thenAccept(
-            count -> {
-              acknowledged += isCommand ? 1 : 0;
-              require(count > before, "I11: node " + id + " lacks acknowledged commands");
-              require(
-                  !isAfterNote || (isRemedied && count < CanaryCluster.ERROR),
-                  "I37: node " + id + " has answered from a disputed state");
-            });
+    var _ =
+        answer.thenAccept(count -> {
+          acknowledged += isCommand ? 1 : 0;
+          require(count > before, "I11: node " + id + " lacks acknowledged commands");
+          require(
+              !isAfterNote || (isRemedied && count < CanaryCluster.ERROR),
+              "I37: node " + id + " has answered from a disputed state");
+        });
   }
 
   private void require(boolean holds, String otherwise) {

@@ -224,13 +224,12 @@ class DriverTest {
   void takesTurnsWithALeaderTask() {
     story.clear();
     PaxosNode<Long, Long> node = cluster.node(2);
-    var unused =
-        node.whileLeading(
-            grant -> {
-              story.add("wrote " + node.propose(7L).join());
-              grant.lost().join();
-              story.add("lost");
-            });
+    var _ =
+        node.whileLeading(grant -> {
+          story.add("wrote " + node.propose(7L).join());
+          grant.lost().join();
+          story.add("lost");
+        });
     driver.settle();
     assertThat(story).containsExactly("wrote 7");
 

@@ -19,7 +19,7 @@ class LeavingMemberTest {
             3, id -> PaxosNode.builder(new KeyValueMachine(), KeyValueMachine.codec()));
     cluster.startAll().node(1).whenReady().join();
 
-    var unused = cluster.node(1).changeMembers(to -> to.replace(3, 4, "memory:4"));
+    var _ = cluster.node(1).changeMembers(to -> to.replace(3, 4, "memory:4"));
     cluster.driver().await(() -> NodeHandle.of(cluster.node(2)).status().members().isChanging());
 
     ClusterConfiguration changing = NodeHandle.of(cluster.node(2)).status().members();
