@@ -260,17 +260,22 @@ class TimerTurnsTest {
 
   @Test
   void timersLeaveTheTimeOfPacedWritersToTheMemberThatLags() {
-    start(3);
+    cluster = new DrivenReplicas(3, () -> new Jobs(_ -> {}));
+    // Only timers take the leader's time, so its commands never count as busy.
+    cluster.start(1, () -> new Jobs(nanos -> cluster.process(1).spend(nanos - 1000 * MICROSECOND)));
+    cluster.rest();
+    cluster.driver.elect(1);
+    cluster.rest();
     var load =
         OpenLoad.start(
             cluster.driver,
-            300,
+            600,
             Duration.ofSeconds(5),
             any -> cluster.replica(1).propose(new Count()));
-    cluster.driver.advance(Duration.ofSeconds(30));
-    cluster.start(3, () -> new Jobs(nanos -> cluster.process(3).spend(3 * nanos)));
     cluster.driver.advance(Duration.ofSeconds(10));
-    int before = (Integer) cluster.propose(1, new Start(1, 2000, 5, Then.NOTHING, 5000, 1));
+    cluster.start(3, () -> new Jobs(nanos -> cluster.process(3).spend(3 * nanos / 2)));
+    cluster.driver.advance(Duration.ofSeconds(3));
+    int before = (Integer) cluster.propose(1, new Start(1, 2000, 5, Then.NOTHING, 6000, 1));
     assertThat(cluster.node(1).details().pacingMember()).isPresent();
 
     cluster.driver.advance(Duration.ofSeconds(5));
@@ -278,7 +283,7 @@ class TimerTurnsTest {
     assertThat(cluster.node(1).details().pacingMember()).isPresent();
     load.stop();
     int left = cluster.driver.await(cluster.<State>replica(1).read(it -> it.timers().size()));
-    assertThat(before - left).as("timers of 5 ms within 5 s").isBetween(250, 360);
+    assertThat(before - left).as("timers of 5 ms in about a third of 5 s").isBetween(250, 400);
   }
 
   private long lateMillis() {
