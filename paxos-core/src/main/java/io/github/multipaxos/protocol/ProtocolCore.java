@@ -59,6 +59,7 @@ public final class ProtocolCore {
   private final LeaderSilence silence;
   private EpochRoles roles;
   private boolean isInDoubt;
+  private boolean isInFirstReplay;
   private Event.Restore restore = Event.Restore.DONE;
 
   /** Creates a protocol core with the state that was recovered from its node's log. */
@@ -118,6 +119,7 @@ public final class ProtocolCore {
         EpochRoles.begin(
             now, outbox, clock, epoch, votingRight, silence, clients.forwardedCommands());
     next.states().setInDoubt(isInDoubt);
+    withholdVersions();
     return next;
   }
 
@@ -220,8 +222,13 @@ public final class ProtocolCore {
   }
 
   /** A founding holds all callers, so it does not wait for a replay (rule M12). */
+  private void withholdVersions() {
+    votingRight.setInFirstReplay(isInFirstReplay && !founding.isUnderWay());
+  }
+
   private void onFirstReplay(Event.FirstReplay replay) {
-    votingRight.setInFirstReplay(replay.isUnderWay() && !founding.isUnderWay());
+    isInFirstReplay = replay.isUnderWay();
+    withholdVersions();
     if (!votingRight.withholdsVersions()) {
       roles.reports().resume(clock.tick());
     }

@@ -20,8 +20,15 @@ public final class Failures {
 
   private Failures() {}
 
-  /** Returns the group of a rejection or of an unknown outcome. */
+  /**
+   * Returns the group of a rejection or of an unknown outcome. A rejection by the end of a session
+   * may have the code of what ended it, and still needs a new session.
+   */
   public static String groupOf(PaxosException failure) {
+    if (failure instanceof RejectedException
+        && isRejected(failure.getCause(), ErrorCodes.NO_SESSION)) {
+      return ErrorCodes.NO_SESSION;
+    }
     return failure.mayBeApplied() ? ofUnknown(failure.code()) : ofRejection(failure.code());
   }
 

@@ -3,8 +3,8 @@ package io.github.multipaxos.node.client;
 import static io.github.multipaxos.retry.Shedding.SHORT_WAIT_NANOS;
 
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.retry.DelayEstimator;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.Shedding;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -172,7 +172,7 @@ final class Window {
   @SuppressWarnings("ReferenceEquality") // Only the same operation is the probe.
   void onEnd(PendingOperation<?> operation, @Nullable Throwable failure) {
     if (operation == delay.probe()) {
-      endProbe(operation, !(failure instanceof PaxosException));
+      endProbe(operation, !Failures.isOfTheCluster(failure));
     }
     if (failure instanceof OutcomeUnknownException) {
       synchronized (this) {

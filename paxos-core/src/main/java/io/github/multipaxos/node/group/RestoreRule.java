@@ -2,6 +2,7 @@ package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.message.Message.HeartbeatAck;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.state.skip.BadCommands;
 import io.github.multipaxos.protocol.ProtocolCore;
@@ -91,12 +92,17 @@ final class RestoreRule {
     }
   }
 
-  /** Only a node that supports newer versions has any to withhold (rule M11). */
+  /**
+   * Only a node that supports newer versions has any to withhold (rule M11). A node without a state
+   * machine always reports, because that is how the leader knows it (rule M9).
+   */
   private void followFirstReplay(List<Event> events) {
     if (!hasStepped) {
       hasStepped = true;
+      Versions supported = config.upgrades().supported();
       if (applier.appliedThrough() < core.chosenThrough()
-          && !core.configuration().versions().supports(config.upgrades().supported())) {
+          && supported.commands() != Versions.ANY_COMMANDS
+          && !core.configuration().versions().supports(supported)) {
         awaitedSlot = core.chosenThrough();
         events.addFirst(new Event.FirstReplay(true));
       }

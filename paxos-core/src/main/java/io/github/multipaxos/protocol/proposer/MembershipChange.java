@@ -243,7 +243,7 @@ final class MembershipChange {
     return "the members "
         + tooOld
         + " do not answer or run an older release than the node on which the upgrade was"
-        + " requested; upgrade and start them first, or remove them in a change of its own";
+        + " requested, or are not ready yet; upgrade and start them first, or remove them in a change of its own";
   }
 
   private static String whyNotReady(ClusterConfiguration next, SortedSet<NodeId> missing) {

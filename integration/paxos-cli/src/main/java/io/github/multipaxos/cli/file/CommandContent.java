@@ -106,7 +106,7 @@ final class CommandContent {
    */
   private static String wrapperOf(ByteBuffer bytes) {
     int first = bytes.hasRemaining() ? bytes.get(bytes.position()) : 0;
-    if (first >= -3 && first < 0) {
+    if (first >= -5 && first < 0) {
       return StoredSessions.OWNING;
     }
     return first == 1 ? StoredSessions.PLAIN : "";

@@ -238,11 +238,10 @@ final class LiveSession<C, R> {
   private void renewAtOnce() {
     context
         .serial()
-        .executeFirst(
-            () -> {
-              isRenewalDue = id != null;
-              check();
-            });
+        .executeFirst(() -> {
+          isRenewalDue = id != null;
+          check();
+        });
   }
 
   /** Does what is due, and sets the timer for what is due next. */
@@ -348,12 +347,11 @@ final class LiveSession<C, R> {
   Registration onStatus(Consumer<SessionStatus> listener) {
     context
         .serial()
-        .execute(
-            () -> {
-              announce();
-              listeners.add(listener);
-              listener.accept(announced);
-            });
+        .execute(() -> {
+          announce();
+          listeners.add(listener);
+          listener.accept(announced);
+        });
     return () -> context.serial().execute(() -> listeners.remove(listener));
   }
 
@@ -405,6 +403,9 @@ final class LiveSession<C, R> {
 
   /** Returns the rejection for a missing session, with the code of its cause if that says more. */
   static RejectedException noSession(String message, @Nullable Throwable cause) {
-    return noSession(message).withCode(Failures.exactCode(cause, ErrorCodes.NO_SESSION));
+    String code = Failures.exactCode(cause, ErrorCodes.NO_SESSION);
+    return code.equals(ErrorCodes.NO_SESSION)
+        ? noSession(message)
+        : new RejectedException(code, message).withCause(noSession("the session has ended"));
   }
 }

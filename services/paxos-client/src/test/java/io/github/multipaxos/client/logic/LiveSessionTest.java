@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
+import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.session.SessionCommand.Close;
 import io.github.multipaxos.session.SessionCommand.Exec;
 import io.github.multipaxos.session.SessionCommand.KeepAlive;
@@ -18,6 +20,8 @@ import io.github.multipaxos.session.SessionReply;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LiveSessionTest extends WithFakeLink {
 
@@ -43,6 +47,18 @@ class LiveSessionTest extends WithFakeLink {
 
     assertThat(heard).containsExactly(OPENING, SAFE);
     assertThat(clock.timers()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ErrorCodes.STATE_DISPUTED, Failures.CLOSING, "OF_THE_APPLICATION"})
+  void anEndKeepsTheCodeOfItsCauseAndStillAsksForANewSession(String code) {
+    RejectedException end =
+        LiveSession.noSession("it has ended", new RejectedException(code, "no"));
+    RejectedException later = LiveSession.noSession("it had ended", end);
+
+    assertThat(List.of(end, later))
+        .allMatch(it -> it.code().equals(code))
+        .allMatch(it -> Failures.isRejected(it, ErrorCodes.NO_SESSION));
   }
 
   @Test
