@@ -486,6 +486,8 @@
           <configuration>
             <!-- Fetches the protoc of this platform from Maven Central. -->
             <protoc>${protobuf.oldest}</protoc>
+            <!-- The resources above have these files, in a folder that is no package. -->
+            <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
             <sourceDirectories>
               <sourceDirectory>src/main/proto</sourceDirectory>
             </sourceDirectories>
@@ -786,7 +788,8 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.9.1</version>
+          <!-- Later versions warn about bsh-property in every module. -->
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

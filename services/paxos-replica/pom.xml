@@ -25,6 +25,11 @@
       <artifactId>paxos-codec</artifactId>
     </dependency>
     <dependency>
+      <!-- The client brings the oldest version, which makes the JDK warn about sun.misc.Unsafe. -->
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-host</artifactId>
     </dependency>

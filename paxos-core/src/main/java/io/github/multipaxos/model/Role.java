@@ -10,7 +10,7 @@ public enum Role {
   LEADER,
   /**
    * The node was closed or has failed, and no longer takes part in the protocol. Only {@code
-   * NodeStatus} shows this role.
+   * NodeDetails} shows this role.
    */
   STOPPED
 }

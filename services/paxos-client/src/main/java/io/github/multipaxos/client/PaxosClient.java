@@ -7,6 +7,7 @@ import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -119,11 +120,8 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
     CompletableFuture<Answer<T>> answer = call(query, CallOptions.defaults());
     CompletableFuture<T> value = answer.newIncompleteFuture(); // thenApply would wrap a failure.
     var unused =
-        answer.handle(
-            (it, failure) ->
-                failure == null
-                    ? value.complete(it.value())
-                    : value.completeExceptionally(failure));
+        answer.handle((it, failure) ->
+            failure == null ? value.complete(it.value()) : value.completeExceptionally(failure));
     unused = value.handle((it, failure) -> value.isCancelled() && answer.cancel(false));
     return value;
   }
@@ -142,6 +140,7 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
   @SuppressWarnings({"unchecked", "overloads"})
   default <T extends @Nullable Object> CompletableFuture<Answer<T>> call(
       Query<?, T> query, CallOptions options) {
+    Objects.requireNonNull(options, "the options are null; pass CallOptions.defaults()");
     if (options.key().isPresent()) {
       return CompletableFuture.failedFuture(
           RefusedException.invalid(

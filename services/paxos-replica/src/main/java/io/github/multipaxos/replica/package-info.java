@@ -1,5 +1,5 @@
 /**
- * The way in: extend {@link io.github.multipaxos.replica.RecordMachine}, start a {@link
+ * The way in: extend {@link io.github.multipaxos.replica.TableMachine}, start a {@link
  * io.github.multipaxos.replica.Replica} on each machine, and test with a {@link
  * io.github.multipaxos.replica.TestCluster}.
  *

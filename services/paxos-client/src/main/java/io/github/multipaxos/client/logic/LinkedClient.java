@@ -99,6 +99,7 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
   @SuppressWarnings("unchecked") // the codec of a TableMachine takes the envelope too
   public <T extends @Nullable Object> CompletableFuture<T> call(
       Command<?, T> command, CallOptions call) {
+    Objects.requireNonNull(call, "the options are null; pass CallOptions.defaults()");
     Duration timeout = call.timeout().orElse(options.timeout());
     if (command == null || call.key().isEmpty()) {
       return (CompletableFuture<T>) exec((C) command, timeout);
@@ -184,10 +185,9 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
         span,
         trace -> {
           CompletableFuture<Object> result = new CompletableFuture<>();
-          span.runInTrace(
-              () ->
-                  Futures.when(
-                      call.get(), Runnable::run, result::complete, result::completeExceptionally));
+          span.runInTrace(() ->
+              Futures.when(
+                  call.get(), Runnable::run, result::complete, result::completeExceptionally));
           return result;
         });
   }

@@ -7,9 +7,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Deploys an application as a servlet container does: with the library in its own class loader, and
@@ -21,15 +19,10 @@ final class Container {
   /** Idle threads of the library end after ten seconds. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private record Own(@Nullable Container container) {}
-
   private Container() {}
 
   public static void main(String[] args) throws Exception {
     Reference<ClassLoader> loader = deploy(args[0], args[1]);
-    // JDK 17 keeps the type of a component of the record whose methods it has linked last.
-    Own own = new Own(null);
-    var _ = List.of(own.equals(new Own(null)), own.hashCode(), own.toString());
     for (long began = System.nanoTime(); !loader.refersTo(null); System.gc()) {
       if (System.nanoTime() - began > PATIENCE.toNanos()) {
         System.err.println(

@@ -152,13 +152,18 @@ final class TutorialProject implements AutoCloseable {
         "teller.properties",
         settings.get(1).replace("a:7101,b:7101,c:7101", clientAddress).replace("=30s", "=90s")
             + "client.ttl=5m\n");
-    String command = "java -cp '" + classPath + "' Server server.properties";
+    String command =
+        "java --enable-native-access=ALL-UNNAMED -cp '" + classPath + "' Server server.properties";
     assertThat(page).contains(command);
     Child server = start("server", command);
     await().until(() -> !server.isAlive() || TutorialTest.isReady(statusAddress, List.of()));
     assertThat(server.isAlive()).as(server::output).isTrue();
 
-    assertThat(runFromPage("java -cp '" + classPath + "' Teller teller.properties"))
+    assertThat(
+            runFromPage(
+                "java --enable-native-access=ALL-UNNAMED -cp '"
+                    + classPath
+                    + "' Teller teller.properties"))
         .contains("bob has 30");
 
     Files.copy(
