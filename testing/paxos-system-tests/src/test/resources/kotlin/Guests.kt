@@ -1,5 +1,5 @@
-// The source of guests.jar, which KotlinRequestsTest loads. With Kotlin 2.1.0:
-// kotlinc -jvm-target 17 -cp CORE:CODEC:CLIENT:REPLICA -d guests.jar Guests.kt
+// The source of guests.jar, which KotlinRequestsTest loads. With Kotlin 2.5.0:
+// kotlinc -jvm-target 25 -cp CORE:CODEC:CLIENT:REPLICA -d guests.jar Guests.kt
 package guests
 
 import io.github.multipaxos.Moment

@@ -167,14 +167,14 @@ public final class SessionRequest<C> {
 
   private byte[] encode(SessionCodec<C> inner) {
     if (turn != null && !turn.isPlain()) {
-      boolean isBounded = turn.triedMillis() != TimerTurn.UNBOUNDED;
+      boolean isBounded = turn.isBounded();
       ByteBuffer out =
-          ByteBuffer.allocate(2 + 2 * Integer.BYTES + (isBounded ? Long.BYTES : 0))
+          ByteBuffer.allocate(2 + 2 * Integer.BYTES + (isBounded ? 2 * Long.BYTES : 0))
               .put((byte) -(isBounded ? TRIED_TURN : TURN))
               .putInt(turn.timers())
               .putInt(turn.repeats())
               .put((byte) (turn.holdsBack() ? 1 : 0));
-      return (isBounded ? out.putLong(turn.triedMillis()) : out).array();
+      return (isBounded ? out.putLong(turn.triedMillis()).putLong(turn.triedSlot()) : out).array();
     } else if (command == null) {
       return new byte[] {(byte) -TICK};
     }
@@ -191,7 +191,8 @@ public final class SessionRequest<C> {
     return switch (kind) {
       case TICK -> tick();
       case TURN -> tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0));
-      case TRIED_TURN -> tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0, in.getLong()));
+      case TRIED_TURN ->
+          tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0, in.getLong(), in.getLong()));
       case COMMAND, WIDE -> new SessionRequest<>(in.getLong(), inner.decode(in), kind == WIDE);
       default ->
           throw new IllegalArgumentException(
@@ -227,8 +228,8 @@ public final class SessionRequest<C> {
                 turn.timers(),
                 turn.repeats(),
                 turn.holdsBack(),
-                turn.triedMillis() == TimerTurn.UNBOUNDED
-                    ? ""
-                    : ", triedMillis=" + turn.triedMillis());
+                turn.isBounded()
+                    ? ", triedMillis=" + turn.triedMillis() + ", triedSlot=" + turn.triedSlot()
+                    : "");
   }
 }

@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param holdsBack whether the commands after it leave all timers to the ticks
  * @param triedMillis from level 15 on, the last deadline that the trial of this turn has reached;
  *     otherwise {@link #UNBOUNDED}
+ * @param triedSlot from level 15 on, the slot after which the trial ran, if commands may have fired
+ *     its repeats since; otherwise 0
  */
-public record TimerTurn(int timers, int repeats, boolean holdsBack, long triedMillis) {
+public record TimerTurn(
+    int timers, int repeats, boolean holdsBack, long triedMillis, long triedSlot) {
 
   /** The {@code triedMillis} of a turn that may fire timers of any deadline. */
   public static final long UNBOUNDED = Long.MAX_VALUE;
@@ -46,7 +49,21 @@ public record TimerTurn(int timers, int repeats, boolean holdsBack, long triedMi
   }
 
   public TimerTurn(int timers, int repeats, boolean holdsBack) {
-    this(timers, repeats, holdsBack, UNBOUNDED);
+    this(timers, repeats, holdsBack, UNBOUNDED, 0);
+  }
+
+  /** Returns whether the turn says how far its trial has reached. */
+  public boolean isBounded() {
+    return triedMillis != UNBOUNDED || triedSlot != 0;
+  }
+
+  /**
+   * Returns the repeats that are left of the trial in a slot. Each slot in between may have fired
+   * one step of each job.
+   */
+  public int repeatsIn(long slot) {
+    long between = triedSlot == 0 ? 0 : Math.clamp(slot - triedSlot - 1, 0, repeats);
+    return (int) Math.max(0, repeats - between * timers);
   }
 
   public boolean isPlain() {

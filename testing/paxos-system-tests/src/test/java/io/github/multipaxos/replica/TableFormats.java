@@ -46,7 +46,9 @@ public final class TableFormats {
   private static final long RETENTION_MILLIS = 86_400_000;
 
   private static final byte[] TURN = {-4, 0, 0, 1, 2, 0, 0, 0, 7, 1};
-  private static final byte[] TRIED_TURN = {-5, 0, 0, 1, 2, 0, 0, 0, 7, 1, 0, 0, 0, 0, 0, 0, 2, 3};
+  private static final byte[] TRIED_TURN = {
+    -5, 0, 0, 1, 2, 0, 0, 0, 7, 1, 0, 0, 0, 0, 0, 0, 2, 3, 0, 0, 0, 0, 0, 0, 0, 9
+  };
 
   private TableFormats() {}
 
@@ -92,7 +94,7 @@ public final class TableFormats {
                 it ->
                     assertThat(ticks().decode(ByteBuffer.wrap(it)))
                         .hasToString(
-                            "Tick[timers=258, repeats=7, holdsBack=true, triedMillis=515]")),
+                            "Tick[timers=258, repeats=7, holdsBack=true, triedMillis=515, triedSlot=9]")),
         new Format("table-types")
             .mayGrow()
             .example("snapshot", () -> Values.bytesOf(filled().snapshot()), TableFormats::readRows)

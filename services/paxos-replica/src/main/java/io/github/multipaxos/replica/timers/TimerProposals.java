@@ -33,7 +33,7 @@ public final class TimerProposals {
 
   private volatile boolean countsJobs;
   private volatile boolean isHeldBack;
-  private volatile long triedSlot;
+  private volatile boolean wasTriedWhileHeld;
   private volatile long pausedUntilNanos;
   private volatile long turnNanos;
   private volatile boolean hasProposed;
@@ -114,7 +114,7 @@ public final class TimerProposals {
       return new TimerTurn(untried, 0, pace.wantsHold());
     }
     TimerTrial.Result reached = tried.join();
-    int repeats = (int) Math.max(0, reached.repeats() - overtaken(reached.jobs()));
+    int repeats = reached.repeats();
     if (repeats == 0 || !countsJobs) {
       // Timers that become due after the trial may have as many places as without one.
       return turn(Math.max(reached.due(), reached.isSpent() ? 1 : untried), repeats, reached);
@@ -123,18 +123,6 @@ public final class TimerProposals {
       return turn(reached.due(), Math.min(repeats, Allowance.UNTRIED), reached);
     }
     return turn(reached.jobs(), repeats, reached);
-  }
-
-  /**
-   * Returns how many steps of these jobs commands may fire between the trial and its turn. Each
-   * slot can fire one for each job, also if this leader has yet to apply it. The slots count twice,
-   * because further ones are not chosen yet.
-   */
-  private long overtaken(int jobs) {
-    PaxosNode<?, ?> reader = node;
-    return reader == null || isHeldBack
-        ? 0
-        : 2L * jobs * Math.max(0, NodeHandle.of(reader).status().chosenSlot() - triedSlot);
   }
 
   private boolean wantsTrial() {
@@ -154,16 +142,23 @@ public final class TimerProposals {
     return running;
   }
 
-  /** If a command cancels the tried timers, the turn must not reach the ones behind them. */
+  /**
+   * Commands may cancel or fire the tried timers, and the turn must not reach those behind them.
+   */
   private TimerTurn turn(int timers, int repeats, TimerTrial.Result reached) {
-    boolean isBounded = countsJobs && reached.due() > Allowance.UNTRIED;
+    boolean isBacklog = countsJobs && reached.due() > Allowance.UNTRIED;
+    boolean mayBeOvertaken = countsJobs && repeats > 0 && !(isHeldBack && wasTriedWhileHeld);
     return new TimerTurn(
-        timers, repeats, pace.wantsHold(), isBounded ? reached.lastMillis() : TimerTurn.UNBOUNDED);
+        timers,
+        repeats,
+        pace.wantsHold(),
+        isBacklog ? reached.lastMillis() : TimerTurn.UNBOUNDED,
+        mayBeOvertaken ? reached.slot() : 0);
   }
 
   private TimerTrial.Result measure(Moment at) {
     int most = growth.isSlowing() ? pace.timers() : pace.mostTimers();
-    triedSlot = at.slot();
+    wasTriedWhileHeld = isHeldBack;
     TimerTrial.Result result = trials.measure(most, pace.budgetNanos(), at);
     pace.afterTrial(result.nanos());
     return result;

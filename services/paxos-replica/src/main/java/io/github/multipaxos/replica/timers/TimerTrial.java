@@ -18,9 +18,11 @@ final class TimerTrial {
   /**
    * What a trial has reached, and whether the budget has ended it. Jobs share the repeats.
    *
+   * @param slot the slot after which it has run
    * @param lastMillis the latest deadline of its timers
    */
-  record Result(int due, int repeats, int jobs, long lastMillis, boolean isSpent, long nanos) {}
+  record Result(
+      long slot, int due, int repeats, int jobs, long lastMillis, boolean isSpent, long nanos) {}
 
   /** A call that exceeds the budget by this time may never return. */
   private static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -29,6 +31,7 @@ final class TimerTrial {
   private final LongSupplier clock;
   private final TimerFiring firing;
   private LongSupplier bytes = () -> 0;
+  private long slot;
   private long endNanos;
   private long lastMillis;
   private boolean isSpent;
@@ -45,6 +48,7 @@ final class TimerTrial {
   /** Tries the next slot, at the first time at which a job is late, as it is in its turn. */
   Result measure(int most, long budgetNanos, Moment read) {
     Moment at = new Moment(read.slot() + 1, read.timeMillis() + 2, read.commandVersion());
+    slot = read.slot();
     long began = clock.getAsLong();
     transactions.setMoment(at);
     try {
@@ -56,7 +60,13 @@ final class TimerTrial {
     }
     int due = firing.fired() - firing.repeated();
     return new Result(
-        due, firing.repeated(), firing.jobs(), lastMillis, isSpent, clock.getAsLong() - began);
+        slot,
+        due,
+        firing.repeated(),
+        firing.jobs(),
+        lastMillis,
+        isSpent,
+        clock.getAsLong() - began);
   }
 
   /**
@@ -69,7 +79,8 @@ final class TimerTrial {
     }
     int repeats = firing.jobs() > 0 ? firing.fired() + 1 : 0;
     int due = firing.fired() - firing.repeated() + 1;
-    return Optional.of(new Result(due, repeats, firing.jobs(), lastMillis, /* isSpent= */ true, 0));
+    return Optional.of(
+        new Result(slot, due, repeats, firing.jobs(), lastMillis, /* isSpent= */ true, 0));
   }
 
   private void run(int most, long budgetNanos, Moment at) {

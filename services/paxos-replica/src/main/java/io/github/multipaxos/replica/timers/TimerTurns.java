@@ -58,11 +58,11 @@ public final class TimerTurns implements TimerTurn.Taker {
     turn = given;
     isInForce = transactions.calls().hasTimerTurns();
     isHeldBack &= isInForce;
-    firing.allow(allowance());
+    firing.allow(allowance(given == null ? 0 : given.repeats()));
     pace.setInCommands(given == null, clock);
   }
 
-  private Allowance allowance() {
+  private Allowance allowance(int repeats) {
     if (!isInForce || (turn != null && turn.isPlain())) {
       return Allowance.FIXED;
     } else if (turn == null) {
@@ -70,8 +70,7 @@ public final class TimerTurns implements TimerTurn.Taker {
     } else if (turn.repeats() > 0 && transactions.calls().isLossless()) {
       // A job that a command has begun since the trial must not get the repeats of another.
       int due = turn.timers() + Allowance.UNTRIED;
-      return new Allowance(
-          due + turn.repeats(), due, turn.repeats(), turn.timers(), turn.triedMillis());
+      return new Allowance(due + repeats, due, repeats, turn.timers(), turn.triedMillis());
     }
     int due = Math.max(turn.timers(), isHeldBack || turn.holdsBack() ? 0 : Allowance.UNTRIED);
     return new Allowance(
@@ -85,6 +84,9 @@ public final class TimerTurns implements TimerTurn.Taker {
       return;
     }
     requestMillis = at.timeMillis();
+    if (turn != null && turn.triedSlot() != 0) {
+      firing.allow(allowance(turn.repeatsIn(at.slot())));
+    }
     Store.Timer first = measures && firing.allowance().timers() > 0 ? firing.dueTimer(at) : null;
     if (first != null) {
       measure(onTime, first.atMillis(), at);

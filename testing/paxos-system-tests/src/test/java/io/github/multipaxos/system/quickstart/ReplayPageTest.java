@@ -43,8 +43,8 @@ class ReplayPageTest {
       class Production {
         void run() throws Exception {
           Path data = Path.of("copy/bank");
-          try (var bank = Replica.start(new Bank(),
-              node -> ClusterFixture.alone(node).log(io.github.multipaxos.log.FileLog.in(data)))) {
+          try (var bank = Replica.builder(new Bank()).node(
+              node -> ClusterFixture.alone(node).log(io.github.multipaxos.log.FileLog.in(data))).start()) {
             bank.whenReady().get();
             java.util.stream.IntStream.range(0, 2500)
                 .mapToObj(it -> bank.propose(new Bank.Deposit("a" + it, it + 1)))
