@@ -3,6 +3,7 @@
 package guests
 
 import io.github.multipaxos.Moment
+import io.github.multipaxos.client.CallOptions
 import io.github.multipaxos.replica.TableMachine
 import io.github.multipaxos.replica.TestCluster
 import io.github.multipaxos.request.Command
@@ -59,14 +60,14 @@ fun visit(): List<Any?> =
         val client = cluster.replica(1).client()
         val day = Duration.ofDays(1)
         listOf(
-            client.call("a", day, Guests.Invite("bob")).join(),
-            client.call("a", day, Guests.Invite("bob")).join(),
+            client.call(Guests.Invite("bob"), CallOptions.defaults().withKey("a", day)).join(),
+            client.call(Guests.Invite("bob"), CallOptions.defaults().withKey("a", day)).join(),
             client.call(Guests.Invite("ann")).join(),
             client.call(All).join().map { it.name },
             client.call(Find("ann")).join()?.id,
             client.call(Find("eve")).join(),
-            client.call("b", day, Guests.Remove(7)).join(),
-            client.call("b", day, Guests.Remove(7)).join(),
+            client.call(Guests.Remove(7), CallOptions.defaults().withKey("b", day)).join(),
+            client.call(Guests.Remove(7), CallOptions.defaults().withKey("b", day)).join(),
             client.call("c", day, Guests.Clear).join(),
             client.call("c", day, Guests.Clear).join(),
             client.call(All).join(),

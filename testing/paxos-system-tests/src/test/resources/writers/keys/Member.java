@@ -51,7 +51,7 @@ record Member(PaxosHost host, Replica<Bank.State, Bank.Request, Object> bank) {
     } catch (ExecutionException e) {
       if (e.getCause() instanceof io.github.multipaxos.OutcomeUnknownException it && it.code().equals("KEY_USED")) return it.code();
       if (!(e.getCause() instanceof RefusedException it)) throw e;
-      return "refused " + (it.code().equals("KEY_REUSED") ? it.code() : it.getMessage());
+      return "refused " + it.getMessage();
     }
   }
 
