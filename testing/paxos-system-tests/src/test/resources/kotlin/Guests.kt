@@ -68,8 +68,8 @@ fun visit(): List<Any?> =
             client.call(Find("eve")).join(),
             client.call(Guests.Remove(7), CallOptions.defaults().withKey("b", day)).join(),
             client.call(Guests.Remove(7), CallOptions.defaults().withKey("b", day)).join(),
-            client.call("c", day, Guests.Clear).join(),
-            client.call("c", day, Guests.Clear).join(),
+            client.call(Guests.Clear, CallOptions.defaults().withKey("c", day)).join(),
+            client.call(Guests.Clear, CallOptions.defaults().withKey("c", day)).join(),
             client.call(All).join(),
         )
     }

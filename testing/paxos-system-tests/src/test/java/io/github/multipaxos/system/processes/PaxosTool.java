@@ -2,7 +2,7 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.cli.PaxosCommand;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class PaxosTool {
 
   /** Returns a jar in the directory that contains the classes or the jar used by this test. */
   private static Path shipped(String name) {
-    URL classes = OperationsServer.class.getProtectionDomain().getCodeSource().getLocation();
+    URL classes = PaxosCommand.class.getProtectionDomain().getCodeSource().getLocation();
     return Path.of(URI.create(classes.toString())).resolveSibling(name);
   }
 
