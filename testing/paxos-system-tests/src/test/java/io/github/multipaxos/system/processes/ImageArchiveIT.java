@@ -45,7 +45,7 @@ class ImageArchiveIT {
   @BeforeAll
   @Timeout(600)
   static void train(@TempDir Path temporary) throws Exception {
-    for (String source : instruction("COPY (docs/\\S+)", "COPY (\\S+/kv-server.jar)")) {
+    for (String source : instruction("COPY (deploy/\\S+)", "COPY (\\S+/kv-server.jar)")) {
       Files.copy(Path.of("../..", source), opt.resolve(Path.of(source).getFileName()));
     }
     String command = instruction("RUN (bash .*)").get(0) + " " + Loopback.fleetAddress(3);
