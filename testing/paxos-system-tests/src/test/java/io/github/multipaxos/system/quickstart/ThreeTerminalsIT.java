@@ -23,8 +23,10 @@ class ThreeTerminalsIT {
   void theFirstNodeWaitsForTheOthersAndARestartKeepsTheTotal(
       Program program, @TempDir Path directory) throws IOException {
     String[] words = QuickStart.blocks("README.md", "sh").get(1).strip().split(" ", -1);
-    assertThat(words).hasSize(5).startsWith("java").endsWith(Program.COUNTER.file(), "1");
-    String[] arguments = {words[1], QuickStart.root().resolve(words[2]).toString(), program.file()};
+    assertThat(words).hasSize(6).startsWith("java").endsWith(Program.COUNTER.file(), "1");
+    String[] arguments = {
+      words[1], words[2], QuickStart.root().resolve(words[3]).toString(), program.file()
+    };
 
     try (QuickStart nodes = new QuickStart(program, directory)) {
       nodes.start(arguments);
