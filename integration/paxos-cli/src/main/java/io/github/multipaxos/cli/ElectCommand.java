@@ -116,10 +116,11 @@ final class ElectCommand extends ServiceCommand {
     }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", name);
-    leader.ifPresent(it -> {
-      json.put("value", it.value());
-      json.put("token", it.token());
-    });
+    leader.ifPresent(
+        it -> {
+          json.put("value", it.value());
+          json.put("token", it.token());
+        });
     return Json.of(json);
   }
 

@@ -84,9 +84,10 @@ class RecoveredPairTest {
   @Test
   void aReplicaServesAlthoughItsStateWasDisputed() throws IOException {
     hosts.plus(1, "main", Total.DOUBLED);
-    hosts.until(() ->
-        hosts.node(1, "main").details().warnings().stream()
-            .anyMatch(it -> it.code().equals(NodeWarning.STATE_DISPUTED)));
+    hosts.until(
+        () ->
+            hosts.node(1, "main").details().warnings().stream()
+                .anyMatch(it -> it.code().equals(NodeWarning.STATE_DISPUTED)));
     hosts.driver.advance(Duration.ofSeconds(5));
 
     assertThat(totalRecoveredFrom(1)).isEqualTo(Total.DOUBLED);

@@ -203,17 +203,19 @@ final class CallRoutes {
                 bytes -> reserve(exchange, type, bytes),
                 threads.workers,
                 PlainJson::write)
-            .thenAccept(json -> {
-              var answer = new HttpAnswer(200, HttpAnswer.JSON, json + "\n");
-              reserve(exchange, type, answer.body().length);
-              log.note(source.group(), type.name(), 200, exchange.client());
-              exchange.send(answer);
-            })
-            .whenComplete((sent, failure) -> {
-              if (failure != null) {
-                fail(exchange, source, type, problemOf(source, type, failure));
-              }
-            });
+            .thenAccept(
+                json -> {
+                  var answer = new HttpAnswer(200, HttpAnswer.JSON, json + "\n");
+                  reserve(exchange, type, answer.body().length);
+                  log.note(source.group(), type.name(), 200, exchange.client());
+                  exchange.send(answer);
+                })
+            .whenComplete(
+                (sent, failure) -> {
+                  if (failure != null) {
+                    fail(exchange, source, type, problemOf(source, type, failure));
+                  }
+                });
   }
 
   private static void reserve(Exchange exchange, RequestType type, int bytes) {

@@ -100,10 +100,11 @@ final class RowRoutes {
     if (path.matches("/tables/?")) {
       return source
           .tables(exchange::isAbandoned)
-          .thenApply(tables ->
-              wantsText
-                  ? HttpAnswer.text(RowText.tables(tables))
-                  : HttpAnswer.json(Map.of("tables", tables)));
+          .thenApply(
+              tables ->
+                  wantsText
+                      ? HttpAnswer.text(RowText.tables(tables))
+                      : HttpAnswer.json(Map.of("tables", tables)));
     }
     Matcher parts = OF_TABLE.matcher(path);
     if (!parts.matches()) {
@@ -115,20 +116,21 @@ final class RowRoutes {
     RowRequest request = RowParameters.parse(action, parts.group(1), exchange.rawQuery());
     return source
         .read(request, exchange::isAbandoned)
-        .thenApply(page -> {
-          LOG.info(
-              "shows rows group={} table={} request={} client={}",
-              source.group(),
-              page.table(),
-              action.word(),
-              exchange.client());
-          exchange.setHeader(SLOT_HEADER, Long.toString(page.slot()));
-          exchange.setHeader("Paxos-Count", Long.toString(page.count()));
-          if (page.next() != null) {
-            exchange.setHeader("Paxos-Next", RowParameters.textOf(page.next()));
-          }
-          return answer(request, page, wantsText);
-        });
+        .thenApply(
+            page -> {
+              LOG.info(
+                  "shows rows group={} table={} request={} client={}",
+                  source.group(),
+                  page.table(),
+                  action.word(),
+                  exchange.client());
+              exchange.setHeader(SLOT_HEADER, Long.toString(page.slot()));
+              exchange.setHeader("Paxos-Count", Long.toString(page.count()));
+              if (page.next() != null) {
+                exchange.setHeader("Paxos-Next", RowParameters.textOf(page.next()));
+              }
+              return answer(request, page, wantsText);
+            });
   }
 
   private static HttpAnswer answer(RowRequest request, Page page, boolean wantsText) {

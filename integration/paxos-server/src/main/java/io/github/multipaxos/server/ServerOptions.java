@@ -71,11 +71,12 @@ public final class ServerOptions {
     self =
         members
             .get(id)
-            .orElseThrow(() ->
-                new IllegalArgumentException(
-                    "%s %s is not one of %s %s"
-                        .formatted(
-                            settings.nameOf("id"), id, settings.nameOf("members"), members)));
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "%s %s is not one of %s %s"
+                            .formatted(
+                                settings.nameOf("id"), id, settings.nameOf("members"), members)));
     log = FileLog.from(withSegmentBytes());
     transport = NettyOptions.defaults().with(settings);
     long largest = Math.max(1 << 20, Math.max(config.maxCommandBytes(), 4L * config.batchBytes()));

@@ -49,10 +49,11 @@ class FleetTest {
             "PAXOS_FLEET_SIZE", size,
             "PAXOS_BOOTSTRAP", true,
             "PAXOS_DATA", data);
-    return plain.withInitializer(it ->
-        it.getEnvironment()
-            .getPropertySources()
-            .addFirst(new SystemEnvironmentPropertySource("pod", variables)));
+    return plain.withInitializer(
+        it ->
+            it.getEnvironment()
+                .getPropertySources()
+                .addFirst(new SystemEnvironmentPropertySource("pod", variables)));
   }
 
   /** The second state machine might be a part of the first, and runs in no group. */
@@ -73,10 +74,11 @@ class FleetTest {
         .run(context -> assertThat(count(context)).isOne());
 
     withWords(fleet(1))
-        .run(context -> {
-          assertThat(context.getBean(PaxosHost.class).groups()).containsOnlyKeys("main");
-          assertThat(count(context)).isEqualTo(2);
-        });
+        .run(
+            context -> {
+              assertThat(context.getBean(PaxosHost.class).groups()).containsOnlyKeys("main");
+              assertThat(count(context)).isEqualTo(2);
+            });
   }
 
   @Test
@@ -84,15 +86,17 @@ class FleetTest {
     fleet(3)
         .withUserConfiguration(GroupsTest.Words.class)
         .withPropertyValues("paxos.main=words", "paxos.coordination=true")
-        .run(context -> {
-          AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
-          AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+        .run(
+            context -> {
+              AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
+              AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
 
-          var availability = context.getBean(ApplicationAvailability.class);
-          assertThat(availability.getLivenessState()).isEqualTo(LivenessState.CORRECT);
-          assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
-          assertThat(context).hasSingleBean(Coordination.class);
-        });
+              var availability = context.getBean(ApplicationAvailability.class);
+              assertThat(availability.getLivenessState()).isEqualTo(LivenessState.CORRECT);
+              assertThat(availability.getReadinessState())
+                  .isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+              assertThat(context).hasSingleBean(Coordination.class);
+            });
   }
 
   @Test
@@ -100,11 +104,12 @@ class FleetTest {
   void endsWhenItsHostFails() throws IOException {
     fleet(1)
         .withUserConfiguration(Exhausting.class)
-        .run(context -> {
-          var _ = context.getBean(PaxosNode.class).propose("word", Duration.ofMinutes(1));
+        .run(
+            context -> {
+              var _ = context.getBean(PaxosNode.class).propose("word", Duration.ofMinutes(1));
 
-          await().atMost(Duration.ofMinutes(1)).until(() -> !context.isActive());
-        });
+              await().atMost(Duration.ofMinutes(1)).until(() -> !context.isActive());
+            });
   }
 
   @Test

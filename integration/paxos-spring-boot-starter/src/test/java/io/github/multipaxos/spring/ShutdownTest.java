@@ -119,38 +119,43 @@ class ShutdownTest {
   void aClientClosesAfterTheJobsOfAScheduler() {
     member
         .withPropertyValues("paxos.serve.listen=" + port)
-        .run(server -> {
-          CompletableFuture<Void> unlocked = new CompletableFuture<>();
-          plain
-              .withPropertyValues("paxos.servers=" + port)
-              .withBean(Scheduler.class)
-              .run(context -> {
-                Scheduler scheduler = context.getBean(Scheduler.class);
-                Lock lock = context.getBean(LockRegistry.class).obtain("job");
-                var task =
-                    new LockConfiguration(Instant.now(), "job", Duration.ofHours(1), Duration.ZERO);
-                SimpleLock entry = context.getBean(LockProvider.class).lock(task).orElseThrow();
-                CountDownLatch locked = new CountDownLatch(1);
-                scheduler.execute(() -> {
-                  lock.lock();
-                  try {
-                    locked.countDown();
-                    scheduler.isWaiting.join();
-                    assertThat(lock.tryLock()).isTrue(); // throws if it is lost
-                    lock.unlock();
-                    entry.unlock();
-                  } finally {
-                    lock.unlock();
-                  }
-                  unlocked.complete(null);
-                });
-                locked.await();
-              });
+        .run(
+            server -> {
+              CompletableFuture<Void> unlocked = new CompletableFuture<>();
+              plain
+                  .withPropertyValues("paxos.servers=" + port)
+                  .withBean(Scheduler.class)
+                  .run(
+                      context -> {
+                        Scheduler scheduler = context.getBean(Scheduler.class);
+                        Lock lock = context.getBean(LockRegistry.class).obtain("job");
+                        var task =
+                            new LockConfiguration(
+                                Instant.now(), "job", Duration.ofHours(1), Duration.ZERO);
+                        SimpleLock entry =
+                            context.getBean(LockProvider.class).lock(task).orElseThrow();
+                        CountDownLatch locked = new CountDownLatch(1);
+                        scheduler.execute(
+                            () -> {
+                              lock.lock();
+                              try {
+                                locked.countDown();
+                                scheduler.isWaiting.join();
+                                assertThat(lock.tryLock()).isTrue(); // throws if it is lost
+                                lock.unlock();
+                                entry.unlock();
+                              } finally {
+                                lock.unlock();
+                              }
+                              unlocked.complete(null);
+                            });
+                        locked.await();
+                      });
 
-          assertThat(unlocked).isCompleted();
-          var entries = server.getBean(Coordination.class).config(Codec.strings());
-          assertThat(entries.get("shedlock/job").join()).isEmpty();
-        });
+              assertThat(unlocked).isCompleted();
+              var entries = server.getBean(Coordination.class).config(Codec.strings());
+              assertThat(entries.get("shedlock/job").join()).isEmpty();
+            });
   }
 
   @Test
@@ -159,19 +164,21 @@ class ShutdownTest {
 
     member
         .withUserConfiguration(Beans.class)
-        .run(context -> {
-          Permit permit =
-              context.getBean(Coordination.class).lock("a").acquire(PATIENCE).join().get();
-          context.getBean(Annotated.class).atEnd = () -> wasHeld.put("annotated", permit.isValid());
-          for (String name : new String[] {"pool", "database"}) {
-            context.getBean(name, Pool.class).atEnd = () -> wasHeld.put(name, permit.isValid());
-          }
-          var _ =
-              context
-                  .getBean(Scheduler.class)
-                  .isWaiting
-                  .thenRun(() -> wasHeld.put("scheduler", permit.isValid()));
-        });
+        .run(
+            context -> {
+              Permit permit =
+                  context.getBean(Coordination.class).lock("a").acquire(PATIENCE).join().get();
+              context.getBean(Annotated.class).atEnd =
+                  () -> wasHeld.put("annotated", permit.isValid());
+              for (String name : new String[] {"pool", "database"}) {
+                context.getBean(name, Pool.class).atEnd = () -> wasHeld.put(name, permit.isValid());
+              }
+              var _ =
+                  context
+                      .getBean(Scheduler.class)
+                      .isWaiting
+                      .thenRun(() -> wasHeld.put("scheduler", permit.isValid()));
+            });
 
     assertThat(wasHeld)
         .isEqualTo(Map.of("annotated", true, "pool", true, "scheduler", true, "database", false));
@@ -189,20 +196,24 @@ class ShutdownTest {
         };
     member
         .withBean(LeaderTask.class, () -> task)
-        .run(context -> {
-          long held = token.join();
-          CompletableFuture<Void> stopped = new CompletableFuture<>();
-          try {
-            context
-                .getBean("paxosLeaderTasks", SmartLifecycle.class)
-                .stop(() -> stopped.complete(null));
+        .run(
+            context -> {
+              long held = token.join();
+              CompletableFuture<Void> stopped = new CompletableFuture<>();
+              try {
+                context
+                    .getBean("paxosLeaderTasks", SmartLifecycle.class)
+                    .stop(() -> stopped.complete(null));
 
-            await().during(Duration.ofSeconds(6)).atMost(PATIENCE).until(() -> !stopped.isDone());
-            assertThat(context.getBean(Coordination.class).isHeld(held).join()).isTrue();
-          } finally {
-            mayReturn.complete(null);
-          }
-          stopped.join();
-        });
+                await()
+                    .during(Duration.ofSeconds(6))
+                    .atMost(PATIENCE)
+                    .until(() -> !stopped.isDone());
+                assertThat(context.getBean(Coordination.class).isHeld(held).join()).isTrue();
+              } finally {
+                mayReturn.complete(null);
+              }
+              stopped.join();
+            });
   }
 }

@@ -85,17 +85,18 @@ public final class OldFiles {
    * yet to be compacted, and the call must be repeated.
    */
   CompletableFuture<OptionalInt> deleteBefore(long snapshotSlot, boolean deletesSetAside) {
-    return inLane(() -> {
-      snapshots.retainFrom(snapshotSlot);
-      if (eraser == null) {
-        return OptionalInt.of(ErasureNote.CUSTOM_LOG);
-      } else if (!eraser.eraseSealed(snapshotSlot)) {
-        return OptionalInt.empty();
-      } else if (deletesSetAside) {
-        eraser.deleteSetAside();
-      }
-      return OptionalInt.of(eraser.hasSetAside() ? ErasureNote.SET_ASIDE : 0);
-    });
+    return inLane(
+        () -> {
+          snapshots.retainFrom(snapshotSlot);
+          if (eraser == null) {
+            return OptionalInt.of(ErasureNote.CUSTOM_LOG);
+          } else if (!eraser.eraseSealed(snapshotSlot)) {
+            return OptionalInt.empty();
+          } else if (deletesSetAside) {
+            eraser.deleteSetAside();
+          }
+          return OptionalInt.of(eraser.hasSetAside() ? ErasureNote.SET_ASIDE : 0);
+        });
   }
 
   private <T> CompletableFuture<T> inLane(Step<T> step) {
@@ -107,13 +108,15 @@ public final class OldFiles {
     try {
       scheduler
           .background(Scheduler.Lane.SNAPSHOTS)
-          .execute(() -> {
-            try {
-              var _ = step.run().whenComplete((value, failure) -> complete(result, value, failure));
-            } catch (IOException | RuntimeException e) {
-              result.completeExceptionally(e);
-            }
-          });
+          .execute(
+              () -> {
+                try {
+                  var _ =
+                      step.run().whenComplete((value, failure) -> complete(result, value, failure));
+                } catch (IOException | RuntimeException e) {
+                  result.completeExceptionally(e);
+                }
+              });
     } catch (RejectedExecutionException e) {
       // The node is closing, and begins again at its next start.
     }

@@ -104,10 +104,11 @@ public final class MachineSnapshots {
   private static void write(Snapshot snapshot, SnapshotContext context, OutputStream out)
       throws IOException {
     var _ =
-        context.around(() -> {
-          snapshot.writeTo(out);
-          return snapshot;
-        });
+        context.around(
+            () -> {
+              snapshot.writeTo(out);
+              return snapshot;
+            });
   }
 
   /** Returns what this release can read. */
@@ -240,16 +241,17 @@ public final class MachineSnapshots {
           public void close() {} // the node may still look for bytes that were not read
         };
     var _ =
-        context.around(() -> {
-          try {
-            machine.restore(unclosable);
-          } catch (IOException e) {
-            throw explained(e, written, context);
-          } finally {
-            in.rethrowFailure();
-          }
-          return in;
-        });
+        context.around(
+            () -> {
+              try {
+                machine.restore(unclosable);
+              } catch (IOException e) {
+                throw explained(e, written, context);
+              } finally {
+                in.rethrowFailure();
+              }
+              return in;
+            });
     deleted.afterRestore(library); // The other checks would advise to discard its rows.
     Set<String> read = StateNames.of(context.parts(), Optional.empty());
     var members = library.names().releases().values();
@@ -342,15 +344,17 @@ public final class MachineSnapshots {
     return gaps.stream()
         .filter(it -> it.kind() == Kind.UNFILLED && it.use().equals(context.missing()))
         .findFirst()
-        .or(() ->
-            gaps.stream()
-                .filter(it -> it.kind() == Kind.UNREADABLE || it.kind() == Kind.NEW_OPTIONAL)
-                .min(
-                    Comparator.comparing(
-                        Gap::kind))) // An optional component is the less likely cause.
-        .map(it ->
-            "%s. This release cannot read %s: %s"
-                .formatted(failure.getMessage(), it.what(), it.repair()))
+        .or(
+            () ->
+                gaps.stream()
+                    .filter(it -> it.kind() == Kind.UNREADABLE || it.kind() == Kind.NEW_OPTIONAL)
+                    .min(
+                        Comparator.comparing(
+                            Gap::kind))) // An optional component is the less likely cause.
+        .map(
+            it ->
+                "%s. This release cannot read %s: %s"
+                    .formatted(failure.getMessage(), it.what(), it.repair()))
         .map(it -> new IOException(it, failure))
         .orElse(failure);
   }

@@ -147,16 +147,17 @@ final class VersionUpgrade {
     epoch
         .configuration()
         .members()
-        .forEach((node, now) -> {
-          boolean isUnknown =
-              !peers.hasAcknowledgedSince(node, answeredTick)
-                  || tick - peers.returnTick(node) < config.timing().electionTicks();
-          if (now.isWitness()
-              && !next.members().getOrDefault(node, now).isWitness()
-              && (isUnknown || supportedBy(node, tick).commands() == Versions.ANY_COMMANDS)) {
-            lacking.add(node);
-          }
-        });
+        .forEach(
+            (node, now) -> {
+              boolean isUnknown =
+                  !peers.hasAcknowledgedSince(node, answeredTick)
+                      || tick - peers.returnTick(node) < config.timing().electionTicks();
+              if (now.isWitness()
+                  && !next.members().getOrDefault(node, now).isWitness()
+                  && (isUnknown || supportedBy(node, tick).commands() == Versions.ANY_COMMANDS)) {
+                lacking.add(node);
+              }
+            });
     return lacking;
   }
 }

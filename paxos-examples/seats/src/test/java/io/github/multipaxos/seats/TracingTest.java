@@ -92,9 +92,10 @@ class TracingTest {
         return client
             .call(new Seats.Hold(7, "Bob", 600))
             .thenCompose(done -> client.call(new Seats.Show()))
-            .thenApply(hall ->
-                ServerResponse.ok()
-                    .body(Thread.currentThread().getName() + " " + MDC.get("traceId")));
+            .thenApply(
+                hall ->
+                    ServerResponse.ok()
+                        .body(Thread.currentThread().getName() + " " + MDC.get("traceId")));
       } finally {
         chained.complete(null);
       }

@@ -191,15 +191,16 @@ class OutboxIT {
 
   private void until(Callable<Boolean> condition) {
     await()
-        .until(() -> {
-          for (Child member : running.values()) {
-            assertThat(member.isAlive()).as(member::output).isTrue();
-          }
-          if (load.isDone()) {
-            assertThat(load.get()).isTrue();
-          }
-          return condition.call();
-        });
+        .until(
+            () -> {
+              for (Child member : running.values()) {
+                assertThat(member.isAlive()).as(member::output).isTrue();
+              }
+              if (load.isDone()) {
+                assertThat(load.get()).isTrue();
+              }
+              return condition.call();
+            });
   }
 
   private int leader() {

@@ -60,24 +60,26 @@ final class FileEraser implements LogEraser {
   /** Prepares the next segment first, so that the log never waits for one because of a seal. */
   @Override
   public CompletableFuture<Long> seal() throws IOException {
-    return whileOpen(() -> {
-      allocator.prepareUnused(nextBytes);
-      return appends.seal(nextBytes);
-    });
+    return whileOpen(
+        () -> {
+          allocator.prepareUnused(nextBytes);
+          return appends.seal(nextBytes);
+        });
   }
 
   @Override
   public boolean eraseSealed(long snapshotSlot) throws IOException {
-    return whileOpen(() -> {
-      if (identity.firstSegment() < allocator.firstReusable()) {
-        return false;
-      }
-      LogCompactor.deleteLeftovers(identity.firstSegment(), directory);
-      allocator.deleteSealedReserves();
-      snapshots.eraseBefore(snapshotSlot);
-      directory.force();
-      return true;
-    });
+    return whileOpen(
+        () -> {
+          if (identity.firstSegment() < allocator.firstReusable()) {
+            return false;
+          }
+          LogCompactor.deleteLeftovers(identity.firstSegment(), directory);
+          allocator.deleteSealedReserves();
+          snapshots.eraseBefore(snapshotSlot);
+          directory.force();
+          return true;
+        });
   }
 
   @Override
@@ -89,17 +91,18 @@ final class FileEraser implements LogEraser {
   @Override
   public void deleteSetAside() throws IOException {
     var _ =
-        whileOpen(() -> {
-          for (Path earlier : setAside()) {
-            if (Files.isSymbolicLink(earlier)) {
-              throw new IOException(
-                  earlier + " is a symbolic link; delete what it leads to, and then the link");
-            }
-            FileTrees.delete(earlier);
-            FileTrees.syncNames(Objects.requireNonNull(earlier.getParent()));
-          }
-          return true;
-        });
+        whileOpen(
+            () -> {
+              for (Path earlier : setAside()) {
+                if (Files.isSymbolicLink(earlier)) {
+                  throw new IOException(
+                      earlier + " is a symbolic link; delete what it leads to, and then the link");
+                }
+                FileTrees.delete(earlier);
+                FileTrees.syncNames(Objects.requireNonNull(earlier.getParent()));
+              }
+              return true;
+            });
   }
 
   /** On a host, main also answers for the groups that a recovery has left out, which never run. */

@@ -66,10 +66,11 @@ class SharedLogsTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(1))
-        .until(() -> {
-          pools.forEach(SharedPool::check);
-          return future.isDone();
-        });
+        .until(
+            () -> {
+              pools.forEach(SharedPool::check);
+              return future.isDone();
+            });
   }
 
   private static CompletableFuture<Void> append(FileLog log, long slot, int bytes) {

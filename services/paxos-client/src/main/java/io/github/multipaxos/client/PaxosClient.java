@@ -120,8 +120,11 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
     CompletableFuture<Answer<T>> answer = call(query, CallOptions.defaults());
     CompletableFuture<T> value = answer.newIncompleteFuture(); // thenApply would wrap a failure.
     var unused =
-        answer.handle((it, failure) ->
-            failure == null ? value.complete(it.value()) : value.completeExceptionally(failure));
+        answer.handle(
+            (it, failure) ->
+                failure == null
+                    ? value.complete(it.value())
+                    : value.completeExceptionally(failure));
     unused = value.handle((it, failure) -> value.isCancelled() && answer.cancel(false));
     return value;
   }

@@ -227,67 +227,70 @@ final class Branch {
   }
 
   CompletableFuture<Void> prepare() {
-    return then(() -> {
-      try {
-        endWork();
-        receipt = link.beforePrepare().orElse(null);
-        stage = Stage.UNSURE;
-        boolean isReadOnly = link.prepare(id) == XAResource.XA_RDONLY;
-        // pgjdbc votes read-only by a flag of the connection, and prepares all the same.
-        if ((!isReadOnly && !link.needsProofOfPrepare()) || link.scan().contains(id)) {
-          stage = Stage.PREPARED;
-        } else if (isReadOnly) {
-          stage = Stage.DONE;
-          release();
-        } else {
-          throw new XAException(XAException.XA_RBROLLBACK);
-        }
-      } catch (XAException | SQLException | RuntimeException e) {
-        fail(e);
-        if (XaErrors.isRolledBack(e)) {
-          stage = Stage.REFUSED;
-        }
-      }
-    });
+    return then(
+        () -> {
+          try {
+            endWork();
+            receipt = link.beforePrepare().orElse(null);
+            stage = Stage.UNSURE;
+            boolean isReadOnly = link.prepare(id) == XAResource.XA_RDONLY;
+            // pgjdbc votes read-only by a flag of the connection, and prepares all the same.
+            if ((!isReadOnly && !link.needsProofOfPrepare()) || link.scan().contains(id)) {
+              stage = Stage.PREPARED;
+            } else if (isReadOnly) {
+              stage = Stage.DONE;
+              release();
+            } else {
+              throw new XAException(XAException.XA_RBROLLBACK);
+            }
+          } catch (XAException | SQLException | RuntimeException e) {
+            fail(e);
+            if (XaErrors.isRolledBack(e)) {
+              stage = Stage.REFUSED;
+            }
+          }
+        });
   }
 
   CompletableFuture<Void> commitAlone() {
-    return then(() -> {
-      try {
-        endWork();
-        link.checkCommittable();
-        stage = Stage.UNSURE;
-        link.xa().commit(id, true);
-        stage = Stage.DONE;
-      } catch (XAException | SQLException | RuntimeException e) {
-        fail(e);
-        if (stage == Stage.UNSURE && XaErrors.isRolledBack(e)) {
-          stage = Stage.REFUSED;
-        } else if (stage == Stage.UNSURE) {
-          onFailedEnd(e, true);
-        }
-      } finally {
-        if (stage != Stage.ACTIVE) {
-          release(failure == null && stage == Stage.DONE);
-        }
-      }
-    });
+    return then(
+        () -> {
+          try {
+            endWork();
+            link.checkCommittable();
+            stage = Stage.UNSURE;
+            link.xa().commit(id, true);
+            stage = Stage.DONE;
+          } catch (XAException | SQLException | RuntimeException e) {
+            fail(e);
+            if (stage == Stage.UNSURE && XaErrors.isRolledBack(e)) {
+              stage = Stage.REFUSED;
+            } else if (stage == Stage.UNSURE) {
+              onFailedEnd(e, true);
+            }
+          } finally {
+            if (stage != Stage.ACTIVE) {
+              release(failure == null && stage == Stage.DONE);
+            }
+          }
+        });
   }
 
   CompletableFuture<Void> commit() {
-    return then(() -> {
-      try {
-        link.commit(id);
-        onCommitted();
-      } catch (XAException | RuntimeException e) {
-        onFailedEnd(e, true);
-        if (stage == Stage.PREPARED && XaErrors.mayBeGone(e)) {
-          findOutIfGone(XaErrors.isMissing(e));
-        }
-      } finally {
-        release(failure == null && stage == Stage.DONE);
-      }
-    });
+    return then(
+        () -> {
+          try {
+            link.commit(id);
+            onCommitted();
+          } catch (XAException | RuntimeException e) {
+            onFailedEnd(e, true);
+            if (stage == Stage.PREPARED && XaErrors.mayBeGone(e)) {
+              findOutIfGone(XaErrors.isMissing(e));
+            }
+          } finally {
+            release(failure == null && stage == Stage.DONE);
+          }
+        });
   }
 
   private void onCommitted() {
@@ -324,27 +327,28 @@ final class Branch {
   }
 
   CompletableFuture<Void> rollback() {
-    return then(() -> {
-      if (isReleased()) {
-        return;
-      }
-      boolean hasEnded = false;
-      try {
-        if (handle != null) {
-          giveUpWork(handle);
-        }
-        link.rollBack(id);
-        hasEnded = true;
-        if (stage == Stage.PREPARED) {
-          stage = Stage.DONE;
-        }
-      } catch (XAException | RuntimeException e) {
-        onFailedEnd(e, false);
-      } finally {
-        noteDamageOfWork();
-        release(failure == null && hasEnded);
-      }
-    });
+    return then(
+        () -> {
+          if (isReleased()) {
+            return;
+          }
+          boolean hasEnded = false;
+          try {
+            if (handle != null) {
+              giveUpWork(handle);
+            }
+            link.rollBack(id);
+            hasEnded = true;
+            if (stage == Stage.PREPARED) {
+              stage = Stage.DONE;
+            }
+          } catch (XAException | RuntimeException e) {
+            onFailedEnd(e, false);
+          } finally {
+            noteDamageOfWork();
+            release(failure == null && hasEnded);
+          }
+        });
   }
 
   /** Takes over what the application's own statements may have committed. Never blocks. */
@@ -402,17 +406,19 @@ final class Branch {
     if (handle != null) {
       handle.end();
     }
-    threads.execute(() -> {
-      if (handle != null && !isReleased()) { // on another thread, because the server may hang
-        Threads.await(
-            CompletableFuture.runAsync(handle::cancelStatements, threads), Threads.after(CANCEL));
-      }
-      synchronized (this) {
-        if (!isReleased) {
-          link.abort();
-        }
-      }
-    });
+    threads.execute(
+        () -> {
+          if (handle != null && !isReleased()) { // on another thread, because the server may hang
+            Threads.await(
+                CompletableFuture.runAsync(handle::cancelStatements, threads),
+                Threads.after(CANCEL));
+          }
+          synchronized (this) {
+            if (!isReleased) {
+              link.abort();
+            }
+          }
+        });
   }
 
   private synchronized boolean isReleased() {

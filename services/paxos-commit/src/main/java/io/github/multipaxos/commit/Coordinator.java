@@ -198,33 +198,38 @@ final class Coordinator {
     List<Verdict.Part> parts = left.stream().flatMap(it -> it.parts().stream()).toList();
     term.stayUntil(Threads.after(ABORT));
     term.retire();
-    tryLater(() -> {
-      try {
-        verdicts.decide(id, Verdict.now(false, parts));
-      } finally {
-        term.leave();
-      }
-    });
+    tryLater(
+        () -> {
+          try {
+            verdicts.decide(id, Verdict.now(false, parts));
+          } finally {
+            term.leave();
+          }
+        });
   }
 
   /** Spares resolvers the scan for branches that are committed. */
   void noteLater(TransactionId id, List<Branch> committed) {
     for (Branch branch : committed) {
       Verdict.Part part = branch.part();
-      tryLater(() ->
-          verdicts.note(
-              id, true, new Verdict.Part(part.resource(), part.identity(), Verdict.State.DONE)));
+      tryLater(
+          () ->
+              verdicts.note(
+                  id,
+                  true,
+                  new Verdict.Part(part.resource(), part.identity(), Verdict.State.DONE)));
     }
   }
 
   private void tryLater(Runnable shortcut) {
-    threads.execute(() -> {
-      try {
-        shortcut.run();
-      } catch (RuntimeException e) {
-        Threads.LOG.debug("resolvers must do without a hint", e);
-      }
-    });
+    threads.execute(
+        () -> {
+          try {
+            shortcut.run();
+          } catch (RuntimeException e) {
+            Threads.LOG.debug("resolvers must do without a hint", e);
+          }
+        });
   }
 
   /** Never blocks. One thread calls it. */
@@ -239,10 +244,11 @@ final class Coordinator {
     if (Threads.hasPassed(checkNanos) && !terms.isEmpty()) {
       checkNanos = Threads.after(CHECK_HISTORY);
       List<Term> known = List.copyOf(terms);
-      tryLater(() -> {
-        String history = History.of(coordination);
-        known.stream().filter(it -> !it.history().equals(history)).forEach(Term::retire);
-      });
+      tryLater(
+          () -> {
+            String history = History.of(coordination);
+            known.stream().filter(it -> !it.history().equals(history)).forEach(Term::retire);
+          });
     }
   }
 
@@ -250,10 +256,11 @@ final class Coordinator {
   private void checkTimeAfterClose() {
     open.forEach(Transaction::checkTime);
     if (open.stream().anyMatch(Transaction::isEnding)) {
-      threads.execute(() -> {
-        Threads.await(new CompletableFuture<>(), Threads.after(RETRY));
-        checkTimeAfterClose();
-      });
+      threads.execute(
+          () -> {
+            Threads.await(new CompletableFuture<>(), Threads.after(RETRY));
+            checkTimeAfterClose();
+          });
     }
   }
 

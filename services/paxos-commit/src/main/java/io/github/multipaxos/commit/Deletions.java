@@ -68,13 +68,14 @@ final class Deletions {
     CompletableFuture<Boolean> deletion = verdicts.delete(id);
     sent.put(id, deletion);
     var _ =
-        deletion.whenComplete((existed, failure) -> {
-          if (failure != null) {
-            term.retire();
-          }
-          term.leave();
-          sent.remove(id);
-        });
+        deletion.whenComplete(
+            (existed, failure) -> {
+              if (failure != null) {
+                term.retire();
+              }
+              term.leave();
+              sent.remove(id);
+            });
   }
 
   /** Sends all that are left, and waits for them. */

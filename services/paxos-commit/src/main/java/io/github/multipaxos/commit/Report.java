@@ -41,10 +41,11 @@ final class Report {
     refreshNanos = Threads.after(REFRESH);
     CompletableFuture<?> write = text.isEmpty() ? config.delete(key) : config.put(key, text);
     var _ =
-        write.whenCompleteAsync((done, failure) -> {
-          if (failure != null) {
-            reset();
-          }
-        });
+        write.whenCompleteAsync(
+            (done, failure) -> {
+              if (failure != null) {
+                reset();
+              }
+            });
   }
 }

@@ -289,8 +289,10 @@ public final class Transaction implements AutoCloseable {
     reportDamage(true, vanished());
     prepared.stream()
         .filter(it -> it.stage() == Branch.Stage.PREPARED)
-        .forEach(it ->
-            Threads.LOG.warn("a resolver will commit a branch id={} cause={}", id, problemOf(it)));
+        .forEach(
+            it ->
+                Threads.LOG.warn(
+                    "a resolver will commit a branch id={} cause={}", id, problemOf(it)));
     coordinator.noteLater(id, inStage(Branch.Stage.DONE));
   }
 
@@ -380,11 +382,14 @@ public final class Transaction implements AutoCloseable {
     }
     return missing.stream()
         .map(Branch::part)
-        .filter(part ->
-            verdict.isPresent()
-                && verdict
-                    .get()
-                    .has(part.resource(), it -> it == Verdict.State.PREPARED || it.isHeuristic()))
+        .filter(
+            part ->
+                verdict.isPresent()
+                    && verdict
+                        .get()
+                        .has(
+                            part.resource(),
+                            it -> it == Verdict.State.PREPARED || it.isHeuristic()))
         .map(it -> new Verdict.Part(it.resource(), it.identity(), Verdict.State.HEURISTIC_HAZARD))
         .toList();
   }
@@ -494,10 +499,11 @@ public final class Transaction implements AutoCloseable {
   private void rollBackLater(Branch branch) {
     coordinator
         .threads()
-        .execute(() -> {
-          branch.end(false);
-          var _ = branch.rollback();
-        });
+        .execute(
+            () -> {
+              branch.end(false);
+              var _ = branch.rollback();
+            });
   }
 
   /** Works like {@link #run}, and saves two changes of thread if the timer can end a hang. */

@@ -72,9 +72,11 @@ final class Verdicts {
 
   Optional<Versioned<Verdict>> get(TransactionId id) {
     return Threads.join(config.get(OPEN + id))
-        .map(entry ->
-            new Versioned<>(
-                Verdict.parse(entry.value()).orElseThrow(() -> unreadable(id)), entry.version()));
+        .map(
+            entry ->
+                new Versioned<>(
+                    Verdict.parse(entry.value()).orElseThrow(() -> unreadable(id)),
+                    entry.version()));
   }
 
   private static IllegalStateException unreadable(TransactionId id) {
@@ -93,11 +95,14 @@ final class Verdicts {
   Map<TransactionId, Versioned<Verdict>> list() {
     Map<TransactionId, Versioned<Verdict>> all = new LinkedHashMap<>();
     Threads.join(config.list(OPEN))
-        .forEach((key, entry) ->
-            TransactionId.parse(key.substring(OPEN.length()))
-                .ifPresent(id ->
-                    Verdict.parse(entry.value())
-                        .ifPresent(it -> all.put(id, new Versioned<>(it, entry.version())))));
+        .forEach(
+            (key, entry) ->
+                TransactionId.parse(key.substring(OPEN.length()))
+                    .ifPresent(
+                        id ->
+                            Verdict.parse(entry.value())
+                                .ifPresent(
+                                    it -> all.put(id, new Versioned<>(it, entry.version())))));
     return all;
   }
 

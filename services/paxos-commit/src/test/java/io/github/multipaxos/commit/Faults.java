@@ -211,21 +211,22 @@ final class Faults {
         };
     CompletableFuture<Object> result = new CompletableFuture<>();
     Thread thread =
-        new Thread(() -> {
-          boolean isSent = false;
-          try {
-            pass(call + ".before");
-            isSent = true;
-            Object reply = Threads.join(sender.get());
-            pass(call + ".after");
-            result.complete(reply);
-          } catch (Exception e) {
-            if (!isSent) {
-              lost.add(sender);
-            }
-            result.completeExceptionally(e);
-          }
-        });
+        new Thread(
+            () -> {
+              boolean isSent = false;
+              try {
+                pass(call + ".before");
+                isSent = true;
+                Object reply = Threads.join(sender.get());
+                pass(call + ".after");
+                result.complete(reply);
+              } catch (Exception e) {
+                if (!isSent) {
+                  lost.add(sender);
+                }
+                result.completeExceptionally(e);
+              }
+            });
     thread.setDaemon(true);
     thread.start();
     return result;

@@ -92,11 +92,12 @@ final class Acquisition {
     }
     holdings.add(this);
     var _ =
-        result.whenComplete((value, failure) -> {
-          if (value == null || value.isEmpty()) { // also by the caller, who may cancel it
-            calls.serial().execute(this::detach);
-          }
-        });
+        result.whenComplete(
+            (value, failure) -> {
+              if (value == null || value.isEmpty()) { // also by the caller, who may cancel it
+                calls.serial().execute(this::detach);
+              }
+            });
   }
 
   private void onTimeout(Duration untilFirstAnswer) {

@@ -79,26 +79,28 @@ final class Campaign implements Registration {
     var _ =
         granted
             .suspended()
-            .thenRun(() -> {
-              term.revoke();
-              check();
-            });
+            .thenRun(
+                () -> {
+                  term.revoke();
+                  check();
+                });
   }
 
   /** Ends the term if its grant has ended and its task has returned. Called by any thread. */
   private void check() {
     calls
         .serial()
-        .execute(() -> {
-          TaskRun term = run;
-          if (permit != null && term != null && term.hasEnded() && term.hasReturned()) {
-            run = null;
-            permit.close();
-            if (!isClosed) {
-              calls.after(AFTER_TERM, this::stand);
-            }
-          }
-        });
+        .execute(
+            () -> {
+              TaskRun term = run;
+              if (permit != null && term != null && term.hasEnded() && term.hasReturned()) {
+                run = null;
+                permit.close();
+                if (!isClosed) {
+                  calls.after(AFTER_TERM, this::stand);
+                }
+              }
+            });
   }
 
   @Override
@@ -107,11 +109,12 @@ final class Campaign implements Registration {
     calls.forget(this);
     calls
         .serial()
-        .execute(() -> {
-          if (candidacy != null) {
-            candidacy.cancel(false);
-          }
-        });
+        .execute(
+            () -> {
+              if (candidacy != null) {
+                candidacy.cancel(false);
+              }
+            });
     TaskRun term = run;
     if (term != null) {
       term.revoke();

@@ -40,10 +40,11 @@ class AuthorizerTest {
   }
 
   private static Coordination connect(ClientServer server, String user) {
-    return Coordination.connect(it ->
-        it.seeds("127.0.0.1:" + server.port())
-            .password(user, PASSWORD)
-            .options(ClientOptions.defaults().withTimeout(LONG).withTtl(LONG)));
+    return Coordination.connect(
+        it ->
+            it.seeds("127.0.0.1:" + server.port())
+                .password(user, PASSWORD)
+                .options(ClientOptions.defaults().withTimeout(LONG).withTtl(LONG)));
   }
 
   @Test

@@ -86,11 +86,12 @@ final class SimulatedApplication {
   }
 
   void start() {
-    process.run(() -> {
-      watch(random.pick(List.of("", CounterCheck.PREFIX, WORKERS)));
-      coordination.election(ELECTION).watch(this::onLeader);
-      act();
-    });
+    process.run(
+        () -> {
+          watch(random.pick(List.of("", CounterCheck.PREFIX, WORKERS)));
+          coordination.election(ELECTION).watch(this::onLeader);
+          act();
+        });
   }
 
   private void act() {
@@ -176,11 +177,12 @@ final class SimulatedApplication {
     world.grants.add(permit.name(), permit.name().equals(POOL) ? POOL_PERMITS : 1, permit, process);
     Runnable release =
         () ->
-            work(() -> {
-              permit.close();
-              world.grants.remove(permit);
-              wanted--;
-            });
+            work(
+                () -> {
+                  permit.close();
+                  world.grants.remove(permit);
+                  wanted--;
+                });
     // Nothing asks whether the permit is valid: the tokens alone must protect the counters.
     switch (permit.name()) {
       case OUTSIDE -> work(() -> addOutside(permit, release));
@@ -196,10 +198,11 @@ final class SimulatedApplication {
 
   private void addOutside(Permit permit, Runnable then) {
     OptionalLong count = world.counters.read(permit.token());
-    work(() -> {
-      count.ifPresent(it -> world.counters.write(permit.token(), it + 1));
-      then.run();
-    });
+    work(
+        () -> {
+          count.ifPresent(it -> world.counters.write(permit.token(), it + 1));
+          then.run();
+        });
   }
 
   private void addGuarded(Permit permit, Runnable then) {
@@ -207,12 +210,13 @@ final class SimulatedApplication {
         config.get(CounterCheck.GUARDED),
         entry -> {
           String value = world.counters.next(entry, permit.token());
-          work(() ->
-              report(
-                  value,
-                  guardedBy(permit).put(CounterCheck.GUARDED, value),
-                  version -> true,
-                  then));
+          work(
+              () ->
+                  report(
+                      value,
+                      guardedBy(permit).put(CounterCheck.GUARDED, value),
+                      version -> true,
+                      then));
         },
         failure -> then.run());
   }
@@ -315,14 +319,15 @@ final class SimulatedApplication {
 
   private void onLeader(Optional<Leader> next) {
     leader = next;
-    next.ifPresent(it -> {
-      long before = leaderToken;
-      leaderToken = it.token();
-      world.require(
-          it.token() > before || world.isFormer(it.token()),
-          "Q6",
-          () -> process + " is told of " + it + " after token " + before);
-    });
+    next.ifPresent(
+        it -> {
+          long before = leaderToken;
+          leaderToken = it.token();
+          world.require(
+              it.token() > before || world.isFormer(it.token()),
+              "Q6",
+              () -> process + " is told of " + it + " after token " + before);
+        });
   }
 
   /** Checks invariant Q7: a future fails only in the ways that are documented. */
@@ -354,11 +359,12 @@ final class SimulatedApplication {
   /** Takes each permit once more, which a permit that nobody knows of would prevent. */
   void finish() {
     wanted++;
-    process.run(() -> {
-      wanted--;
-      NAMES.forEach(this::insist);
-      watch("");
-    });
+    process.run(
+        () -> {
+          wanted--;
+          NAMES.forEach(this::insist);
+          watch("");
+        });
   }
 
   private void insist(String name) {

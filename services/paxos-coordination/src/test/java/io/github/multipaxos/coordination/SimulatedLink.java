@@ -93,12 +93,14 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
     }
 
     void toClient(Runnable task) {
-      carry(() ->
-          process.run(() -> {
-            if (equals(connection)) {
-              task.run();
-            }
-          }));
+      carry(
+          () ->
+              process.run(
+                  () -> {
+                    if (equals(connection)) {
+                      task.run();
+                    }
+                  }));
     }
   }
 
@@ -162,9 +164,11 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
     waiting.clear();
     unsent
         .values()
-        .forEach(it ->
-            it.accept(
-                new RejectedException(ErrorCodes.NO_SESSION, "another cluster", Duration.ZERO)));
+        .forEach(
+            it ->
+                it.accept(
+                    new RejectedException(
+                        ErrorCodes.NO_SESSION, "another cluster", Duration.ZERO)));
     onOtherCluster.run();
   }
 
@@ -185,16 +189,17 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
       failOver();
       return;
     }
-    to.toServer(() ->
-        Futures.when(
-            to.server.read(Consistency.LINEARIZABLE, Moment::slot, Duration.ofSeconds(1)),
-            Runnable::run,
-            slot -> {
-              String name = world.clusterName();
-              long id = world.clusterId();
-              to.toClient(() -> onPing(to, name, id));
-            },
-            failure -> {}));
+    to.toServer(
+        () ->
+            Futures.when(
+                to.server.read(Consistency.LINEARIZABLE, Moment::slot, Duration.ofSeconds(1)),
+                Runnable::run,
+                slot -> {
+                  String name = world.clusterName();
+                  long id = world.clusterId();
+                  to.toClient(() -> onPing(to, name, id));
+                },
+                failure -> {}));
     process.after(PING_NANOS, () -> ping(to));
   }
 
@@ -375,10 +380,11 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
 
     @Override
     public void onNext(Update<Event> update) {
-      down(() -> {
-        memory.onSlot(update.slot());
-        client.onNext(update);
-      });
+      down(
+          () -> {
+            memory.onSlot(update.slot());
+            client.onNext(update);
+          });
     }
 
     @Override

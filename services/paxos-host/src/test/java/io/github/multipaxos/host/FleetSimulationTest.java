@@ -253,15 +253,16 @@ class FleetSimulationTest {
       int highest = fleet.running().stream().reduce(fleet.size, Math::max);
       for (History history : groups.values()) {
         Set<NodeId> intact = new TreeSet<>(history.volumes.keySet());
-        intact.removeIf(it -> {
-          int host = PaxosHost.hostOf(it);
-          // While its volume was away, the others may have gone on without it, or founded
-          // again.
-          return hosts.contains(host)
-              || (history.unproven.contains(it) && returned.contains(mounted.get(host)))
-              || host > fleet.size
-              || !history.volumes.get(it).equals(mounted.get(host));
-        });
+        intact.removeIf(
+            it -> {
+              int host = PaxosHost.hostOf(it);
+              // While its volume was away, the others may have gone on without it, or founded
+              // again.
+              return hosts.contains(host)
+                  || (history.unproven.contains(it) && returned.contains(mounted.get(host)))
+                  || host > fleet.size
+                  || !history.volumes.get(it).equals(mounted.get(host));
+            });
         // A leader with an outdated size may still add the hosts above the size that go on running.
         if (highest > size
             && !isReckless
@@ -333,12 +334,13 @@ class FleetSimulationTest {
             fleet
                 .node(id, group)
                 .propose(bit)
-                .thenAccept(total -> {
-                  if ((total & EARLIER) == 0) {
-                    history.acknowledged |= total;
-                    history.epochs.headMap(epoch).clear();
-                  }
-                });
+                .thenAccept(
+                    total -> {
+                      if ((total & EARLIER) == 0) {
+                        history.acknowledged |= total;
+                        history.epochs.headMap(epoch).clear();
+                      }
+                    });
       }
     }
 
@@ -356,14 +358,15 @@ class FleetSimulationTest {
       }
       fleet.complete();
       startWithoutAnyVolume();
-      groups.forEach((group, history) -> {
-        for (int id : fleet.pods()) {
-          long before = history.acknowledged;
-          long total = fleet.plus(id, group, 0);
-          assertThat(before & ~total).as("lost in %s on host %d", group, id).isZero();
-          assertThat(total & ~history.proposed).as("never proposed in %s", group).isZero();
-        }
-      });
+      groups.forEach(
+          (group, history) -> {
+            for (int id : fleet.pods()) {
+              long before = history.acknowledged;
+              long total = fleet.plus(id, group, 0);
+              assertThat(before & ~total).as("lost in %s on host %d", group, id).isZero();
+              assertThat(total & ~history.proposed).as("never proposed in %s", group).isZero();
+            }
+          });
     }
 
     private void startWithoutAnyVolume() throws IOException {

@@ -129,9 +129,10 @@ class HostSimulationTest {
         ids.add(4);
         heal();
       }
-      disturb(() -> {
-        var _ = request();
-      });
+      disturb(
+          () -> {
+            var _ = request();
+          });
       for (int repetitions = 0; !hasSucceeded(request()); repetitions++) {
         assertThat(repetitions).as("repetitions of the change without faults").isLessThan(3);
         hosts.driver.advance(Duration.ofSeconds(5));
@@ -293,16 +294,17 @@ class HostSimulationTest {
         }
       }
       hosts.driver.advance(Duration.ofSeconds(2)); // an idle log notes its commit index late
-      groups.forEach((group, history) -> {
-        for (int id : ids.stream().filter(it -> !isWitness(it)).toList()) {
-          long before = history.acknowledged;
-          long total = hosts.plus(id, group, 0);
-          assertThat(before & ~total).as("lost in %s on host %d", group, id).isZero();
-          assertThat(total & ~history.proposed).as("never proposed in %s", group).isZero();
-          history.acknowledged |= total;
-        }
-        site.tell(group + " has " + Long.toBinaryString(history.acknowledged));
-      });
+      groups.forEach(
+          (group, history) -> {
+            for (int id : ids.stream().filter(it -> !isWitness(it)).toList()) {
+              long before = history.acknowledged;
+              long total = hosts.plus(id, group, 0);
+              assertThat(before & ~total).as("lost in %s on host %d", group, id).isZero();
+              assertThat(total & ~history.proposed).as("never proposed in %s", group).isZero();
+              history.acknowledged |= total;
+            }
+            site.tell(group + " has " + Long.toBinaryString(history.acknowledged));
+          });
       checkFoundedOnce();
       ids.forEach(id -> assertThat(hosts.host(id).warnings()).isEmpty());
     }

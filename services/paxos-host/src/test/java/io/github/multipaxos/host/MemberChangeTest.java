@@ -116,11 +116,12 @@ class MemberChangeTest {
     try (TestHosts hosts = new VirtualHosts(root, 2).found(SIX)) {
       CompletableFuture<Void> mistaken =
           hosts.host(1).changeMembers(to -> to.replace(2, 3, hosts.address(3)));
-      hosts.until(() ->
-          hosts.host(1).groups().values().stream()
-                  .filter(it -> it.details().members().isChanging())
-                  .count()
-              == 4);
+      hosts.until(
+          () ->
+              hosts.host(1).groups().values().stream()
+                      .filter(it -> it.details().members().isChanging())
+                      .count()
+                  == 4);
       hosts.start(4, SIX);
 
       hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));

@@ -184,9 +184,10 @@ class StuckFleetTest {
     Path old = fleet.detach(3);
     assertThat(StoredReplica.in(old, false).peers()).isEmpty();
     fleet.startAll();
-    fleet.driver.await(() ->
-        fleet.pods().stream()
-            .allMatch(it -> fleet.node(it, "main").details().connected().containsValue(true)));
+    fleet.driver.await(
+        () ->
+            fleet.pods().stream()
+                .allMatch(it -> fleet.node(it, "main").details().connected().containsValue(true)));
     fleet.driver.await(() -> fleet.node(1, "main").details().awaited().isEmpty());
 
     fleet.attach(3, old);
@@ -282,10 +283,11 @@ class StuckFleetTest {
     withStore(fleet, 1, "main");
     fleet.startPod(2, fleet.groups);
     fleet.startPod(3, fleet.groups);
-    fleet.driver.await(() ->
-        fleet.pods().stream()
-            .noneMatch(
-                it -> HostedGroup.isWaiting(NodeHandle.of(fleet.node(it, "main")).status())));
+    fleet.driver.await(
+        () ->
+            fleet.pods().stream()
+                .noneMatch(
+                    it -> HostedGroup.isWaiting(NodeHandle.of(fleet.node(it, "main")).status())));
     fleet.site.isolated().add(NodeId.of(2));
     fleet.driver.await(() -> fleet.node(1, "main").details().connected().get(NodeId.of(3)));
     fleet.detach(3);
@@ -359,11 +361,12 @@ class StuckFleetTest {
   void closesAlthoughAListenerOfAWaitingNodeClosesTheHost() throws Exception {
     PaxosHost host = lonely();
     mainOf(host)
-        .addListener(event -> {
-          if (event instanceof NodeEvent.Stopped) {
-            host.close();
-          }
-        });
+        .addListener(
+            event -> {
+              if (event instanceof NodeEvent.Stopped) {
+                host.close();
+              }
+            });
     CompletableFuture.runAsync(host::close, task -> new Thread(task).start())
         .get(60, TimeUnit.SECONDS);
   }

@@ -71,12 +71,13 @@ final class VirtualPlatform implements Platform {
         .transport(transportOf(network));
     DrivenNode process = hosts.driver.place(node, group, guest, this::fail);
     nodes.add(process);
-    endedByCrash.add(() -> {
-      process.crash();
-      writer.stop();
-      network.kill(options.self().address());
-      files.release();
-    });
+    endedByCrash.add(
+        () -> {
+          process.crash();
+          writer.stop();
+          network.kill(options.self().address());
+          files.release();
+        });
   }
 
   /** The network needs the id of the replica, which the host chooses only during the start. */
@@ -152,11 +153,12 @@ final class VirtualPlatform implements Platform {
   @Override
   public Executor changes() {
     return task ->
-        hosts.driver.execute(() -> {
-          if (!hasCrashed) {
-            task.run();
-          }
-        });
+        hosts.driver.execute(
+            () -> {
+              if (!hasCrashed) {
+                task.run();
+              }
+            });
   }
 
   @Override

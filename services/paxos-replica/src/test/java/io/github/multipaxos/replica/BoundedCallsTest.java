@@ -88,12 +88,13 @@ class BoundedCallsTest {
   @ValueSource(booleans = {true, false})
   void aWrappedLinkageErrorIsUndoneOnlyInsideAnException(boolean isInException) {
     Scripted machine =
-        new Scripted((it, step, at) -> {
-          if (isInException) {
-            throw new IllegalStateException(new NoClassDefFoundError());
-          }
-          throw new AssertionError(new NoClassDefFoundError());
-        });
+        new Scripted(
+            (it, step, at) -> {
+              if (isInException) {
+                throw new IllegalStateException(new NoClassDefFoundError());
+              }
+              throw new AssertionError(new NoClassDefFoundError());
+            });
     var served = new ServedMachine<>(machine, MachineTypes.of(machine));
 
     if (isInException) {

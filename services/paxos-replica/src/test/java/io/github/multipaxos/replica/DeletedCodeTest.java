@@ -405,8 +405,9 @@ class DeletedCodeTest {
     try (var replica = develop(new Migrating(), "data")) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() ->
-              ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
+          .until(
+              () ->
+                  ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
     }
 
     try (var replica = develop(new Deleted(), "data");
@@ -446,13 +447,14 @@ class DeletedCodeTest {
   private static Replica<?, Long, Integer> startRestored(JobReleases.Jobs<?> machine, Path data)
       throws IOException {
     return Replica.builder(machine)
-        .node(it ->
-            ClusterFixture.alone(it)
-                .cluster("restored")
-                .self(2)
-                .members("2=127.0.0.1:7001")
-                .log(FileLog.in(data))
-                .existing())
+        .node(
+            it ->
+                ClusterFixture.alone(it)
+                    .cluster("restored")
+                    .self(2)
+                    .members("2=127.0.0.1:7001")
+                    .log(FileLog.in(data))
+                    .existing())
         .start();
   }
 
@@ -464,8 +466,9 @@ class DeletedCodeTest {
     try (var replica = develop(new Migrating(), "data")) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() ->
-              ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
+          .until(
+              () ->
+                  ReplicaHandle.of(replica).migrator().orElseThrow().migrations().due(2).isEmpty());
     }
     Path data = root.resolve("data");
 

@@ -109,10 +109,11 @@ class DevelopmentTest {
       byte[] maybeEarlier = Files.readAllBytes(agreed);
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> {
-            replica.propose("bob").join();
-            return !Arrays.equals(Files.readAllBytes(agreed), maybeEarlier);
-          });
+          .until(
+              () -> {
+                replica.propose("bob").join();
+                return !Arrays.equals(Files.readAllBytes(agreed), maybeEarlier);
+              });
       copyAsAfterAKill(root.resolve("data"), root.resolve("killed"));
     }
 
@@ -160,16 +161,18 @@ class DevelopmentTest {
     }
 
     assertThatIOException()
-        .isThrownBy(() ->
-            Replica.builder(new Visits(1))
-                .node(it -> ClusterFixture.alone(it).log(FileLog.in(data)))
-                .start())
+        .isThrownBy(
+            () ->
+                Replica.builder(new Visits(1))
+                    .node(it -> ClusterFixture.alone(it).log(FileLog.in(data)))
+                    .start())
         .withMessageContaining("was founded with development=true");
     assertThatIllegalArgumentException()
-        .isThrownBy(() ->
-            Replica.builder(new Visits(1))
-                .node(it -> ClusterFixture.alone(it).development())
-                .start())
+        .isThrownBy(
+            () ->
+                Replica.builder(new Visits(1))
+                    .node(it -> ClusterFixture.alone(it).development())
+                    .start())
         .withMessageContaining("contradicts self(…), members(…)");
     assertThat(visit(10, "data")).isEqualTo(11);
   }
@@ -190,12 +193,13 @@ class DevelopmentTest {
         .withMessageContaining("was founded without development=true");
     try (var replica =
         Replica.builder(new Visits(1))
-            .node(it ->
-                ClusterFixture.alone(it)
-                    .self(2)
-                    .members("2=127.0.0.1:7001")
-                    .log(FileLog.in(restored))
-                    .existing())
+            .node(
+                it ->
+                    ClusterFixture.alone(it)
+                        .self(2)
+                        .members("2=127.0.0.1:7001")
+                        .log(FileLog.in(restored))
+                        .existing())
             .start()) {
       assertThat(replica.propose("ann", Duration.ofMinutes(1)).join()).isEqualTo(2);
       assertThat(replica.node().warnings()).isEmpty();

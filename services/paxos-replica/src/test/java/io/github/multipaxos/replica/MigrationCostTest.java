@@ -302,12 +302,13 @@ class MigrationCostTest {
   void rowsThatGrowAfterTheTrialAreKeptInPartsWithTheSameEffect(int rows) {
     List<Long> keptRows = new ArrayList<>();
     var cluster =
-        startWithSmallHeaps((it, id) -> {
-          it.touch(id);
-          if (it.equals(machine(1)) && it.state().mails.get(id).length() > LARGE) {
-            keptRows.add(migrator(1).watch().progress().get(0).rowsDone());
-          }
-        });
+        startWithSmallHeaps(
+            (it, id) -> {
+              it.touch(id);
+              if (it.equals(machine(1)) && it.state().mails.get(id).length() > LARGE) {
+                keptRows.add(migrator(1).watch().progress().get(0).rowsDone());
+              }
+            });
     var tried = migrator(1).tryStep(new MigrationStep(NAME, 2, rows), StepTrial.UNTIMED).join();
     cluster.propose(1, new Fill(0, 40, LARGE));
 
@@ -323,14 +324,15 @@ class MigrationCostTest {
   void theSecondRunOfAStepGoesOnAfterTheRowsThatWereKept() {
     List<Mails> overflowed = new ArrayList<>();
     var cluster =
-        startWithSmallHeaps((it, id) -> {
-          it.touch(id);
-          it.announce("moved " + id + ".");
-          if (id == 10 && !overflowed.contains(it)) {
-            overflowed.add(it);
-            throw new StackOverflowError();
-          }
-        });
+        startWithSmallHeaps(
+            (it, id) -> {
+              it.touch(id);
+              it.announce("moved " + id + ".");
+              if (id == 10 && !overflowed.contains(it)) {
+                overflowed.add(it);
+                throw new StackOverflowError();
+              }
+            });
     cluster.propose(1, new Fill(0, 20, LARGE));
     long slot = cluster.node(1).details().appliedSlot();
     FeedReader<Object> events = machine(1).feed().reader("", slot, () -> {});
@@ -407,10 +409,11 @@ class MigrationCostTest {
         cluster
             .replica(1)
             .propose(new Work(MILLISECOND / 2))
-            .thenRun(() -> {
-              answers++;
-              cluster.driver.execute(() -> callForEver(cluster));
-            });
+            .thenRun(
+                () -> {
+                  answers++;
+                  cluster.driver.execute(() -> callForEver(cluster));
+                });
   }
 
   private long answersWithin(DrivenReplicas cluster, Duration time) {

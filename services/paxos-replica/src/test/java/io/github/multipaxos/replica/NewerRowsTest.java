@@ -188,11 +188,12 @@ class NewerRowsTest {
 
   @Test
   void aPartThatIsUndoneLeavesNoNote() {
-    run(it -> {
-      Store<State>.Savepoint before = store.savepoint();
-      it.prices.put("rice", 250L);
-      before.rollBack();
-    });
+    run(
+        it -> {
+          Store<State>.Savepoint before = store.savepoint();
+          it.prices.put("rice", 250L);
+          before.rollBack();
+        });
 
     assertThat(notes()).isEmpty();
   }

@@ -110,8 +110,9 @@ class OutboxTest {
       Map<Long, Integer> seen = new TreeMap<>();
       long highest = 0;
       for (var batch : batches) {
-        batch.forEach((key, row) ->
-            assertThat(seen.computeIfAbsent(key, any -> row)).as("key %d", key).isEqualTo(row));
+        batch.forEach(
+            (key, row) ->
+                assertThat(seen.computeIfAbsent(key, any -> row)).as("key %d", key).isEqualTo(row));
         stored.addAll(batch.tailMap(highest, false).values());
         highest = Math.max(highest, batch.lastKey());
       }
@@ -664,10 +665,11 @@ class OutboxTest {
                   receiver.deliver(batch, grant);
                 }));
 
-    cluster.restUntil(() ->
-        warningsOfMails()
-            .toString()
-            .contains("keeps 2 rows, because its consumer, at the key " + stuck));
+    cluster.restUntil(
+        () ->
+            warningsOfMails()
+                .toString()
+                .contains("keeps 2 rows, because its consumer, at the key " + stuck));
 
     assertThat(receiver.batches)
         .singleElement()
@@ -684,11 +686,13 @@ class OutboxTest {
     cluster.caughtUp(1);
     cluster.own(replica(1).deliver(State::mails, receiver));
 
-    cluster.restUntil(() ->
-        warningsOfMails()
-            .toString()
-            .contains(
-                "removes its delivered rows fails with a " + RejectedException.class.getName()));
+    cluster.restUntil(
+        () ->
+            warningsOfMails()
+                .toString()
+                .contains(
+                    "removes its delivered rows fails with a "
+                        + RejectedException.class.getName()));
     restart(3, new Office(true, NEVER));
     awaitEmpty(1);
 
@@ -777,9 +781,10 @@ class OutboxTest {
 
   private void awaitEmpty(int id) {
     var caughtUp = replica(id).read(it -> true);
-    cluster.restUntil(() ->
-        caughtUp.isDone()
-            && replica(id).read(Consistency.LOCAL, it -> it.mails().isEmpty()).join());
+    cluster.restUntil(
+        () ->
+            caughtUp.isDone()
+                && replica(id).read(Consistency.LOCAL, it -> it.mails().isEmpty()).join());
   }
 
   private static List<Integer> numbers(int from, int to) {

@@ -179,8 +179,10 @@ final class RandomValues {
     }
     List<Object> fitting =
         forms(arguments[0], elements, entries).stream()
-            .filter(it ->
-                raw.isInstance(it) && (raw == Set.class || raw == Map.class || hasNoComparator(it)))
+            .filter(
+                it ->
+                    raw.isInstance(it)
+                        && (raw == Set.class || raw == Map.class || hasNoComparator(it)))
             .toList();
     return oneOf(fitting.toArray());
   }

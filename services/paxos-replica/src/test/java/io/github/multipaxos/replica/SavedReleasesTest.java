@@ -173,18 +173,19 @@ class SavedReleasesTest {
   @Test
   void namesAChangedRowWithBothValuesWhateverTheDigestVersionIs() {
     for (int version : List.of(0, 7)) {
-      refusalOf(() ->
-              new Bank() {
-                @Override
-                long net(long amount, Moment at) {
-                  return amount - 1;
-                }
+      refusalOf(
+              () ->
+                  new Bank() {
+                    @Override
+                    long net(long amount, Moment at) {
+                      return amount - 1;
+                    }
 
-                @Override
-                public int digestVersion() {
-                  return version;
-                }
-              })
+                    @Override
+                    public int digestVersion() {
+                      return version;
+                    }
+                  })
           .hasMessageContainingAll(
               "Deposit[account=ann, amount=50]",
               "balances[ann] is 50 on one side and 49",
@@ -194,13 +195,14 @@ class SavedReleasesTest {
 
   @Test
   void namesAChangedResultWithBothValues() {
-    refusalOf(() ->
-            new Bank() {
-              @Override
-              String receipt(long balance, Moment at) {
-                return "Total " + balance;
-              }
-            })
+    refusalOf(
+            () ->
+                new Bank() {
+                  @Override
+                  String receipt(long balance, Moment at) {
+                    return "Total " + balance;
+                  }
+                })
         .hasMessageContainingAll("returns Total 50", "returned total 50", "commandVersion() >= 2");
   }
 
@@ -220,40 +222,43 @@ class SavedReleasesTest {
 
   @Test
   void findsAChangedTimer() {
-    refusalOf(() ->
-            new Bank() {
-              @Override
-              long fee() {
-                return 2;
-              }
-            })
+    refusalOf(
+            () ->
+                new Bank() {
+                  @Override
+                  long fee() {
+                    return 2;
+                  }
+                })
         .hasMessageContainingAll("a timer of State.fees with the key ann", "49 on one side and 48");
   }
 
   @Test
   void findsAChangedEndOfASession() {
-    refusalOf(() ->
-            new Bank() {
-              @Override
-              public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {}
-            })
+    refusalOf(
+            () ->
+                new Bank() {
+                  @Override
+                  public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {}
+                })
         .hasMessageContainingAll("the end of the session", "balances[visits] is 1");
   }
 
   @Test
   void findsAChangedRowOfAnOutboxThatWasDeliveredBeforeTheEnd() {
-    refusalOf(() ->
-            new Bank() {
-              @Override
-              String mail(String account) {
-                return "Hi " + account;
-              }
+    refusalOf(
+            () ->
+                new Bank() {
+                  @Override
+                  String mail(String account) {
+                    return "Hi " + account;
+                  }
 
-              @Override
-              public int digestOnlyVersion() {
-                return 7;
-              }
-            })
+                  @Override
+                  public int digestOnlyVersion() {
+                    return 7;
+                  }
+                })
         .hasMessageContaining("Dear ann on one side and Hi ann");
   }
 
@@ -327,13 +332,14 @@ class SavedReleasesTest {
 
   @Test
   void refusesAnotherName() {
-    refusalOf(() ->
-            new Bank() {
-              @Override
-              public String name() {
-                return "shop";
-              }
-            })
+    refusalOf(
+            () ->
+                new Bank() {
+                  @Override
+                  public String name() {
+                    return "shop";
+                  }
+                })
         .hasMessageContaining("'shop' in place of 'default'");
   }
 

@@ -144,11 +144,12 @@ class StateChecksTest {
   private static void erase(Replicas cluster, int... members) {
     long before = cluster.caughtUp(1).details().appliedSlot();
     var _ = cluster.node(1).erase();
-    cluster.restUntil(() -> {
-      var details = cluster.node(1).details();
-      return details.snapshotSlot() > before
-          && Arrays.stream(members).noneMatch(id -> details.erasing().contains(NodeId.of(id)));
-    });
+    cluster.restUntil(
+        () -> {
+          var details = cluster.node(1).details();
+          return details.snapshotSlot() > before
+              && Arrays.stream(members).noneMatch(id -> details.erasing().contains(NodeId.of(id)));
+        });
   }
 
   /** The periodic sample is older than the last command, and the results are the same. */
@@ -303,10 +304,11 @@ class StateChecksTest {
           state.watched().add(new Watched(1));
         };
     try (var cluster = new Replicas(1, id -> new Machine(texts(1_000), change))) {
-      cluster.restUntil(() -> {
-        cluster.propose("watch");
-        return appliers.stream().anyMatch(it -> it.contains("protocol"));
-      });
+      cluster.restUntil(
+          () -> {
+            cluster.propose("watch");
+            return appliers.stream().anyMatch(it -> it.contains("protocol"));
+          });
       for (int second = 0; second < 5; second++) {
         cluster.propose("watch");
         cluster.rest();

@@ -146,12 +146,13 @@ class TimerTurnsTest {
         cluster
             .replica(1)
             .propose(new Count())
-            .thenRun(() -> {
-              answers++;
-              longestGapNanos = Math.max(longestGapNanos, cluster.driver.nanos() - answerNanos);
-              answerNanos = cluster.driver.nanos();
-              keepCalling();
-            });
+            .thenRun(
+                () -> {
+                  answers++;
+                  longestGapNanos = Math.max(longestGapNanos, cluster.driver.nanos() - answerNanos);
+                  answerNanos = cluster.driver.nanos();
+                  keepCalling();
+                });
   }
 
   /** A call that has failed is not repeated, so the time since the last answer counts too. */

@@ -161,10 +161,11 @@ class TypedQueriesTest {
 
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> {
-          System.gc();
-          return first.refersTo(null);
-        });
+        .until(
+            () -> {
+              System.gc();
+              return first.refersTo(null);
+            });
     isReleased = true;
     assertThat(waiting.join().value()).isPositive();
   }

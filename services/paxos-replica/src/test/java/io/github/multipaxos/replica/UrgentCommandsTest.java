@@ -20,15 +20,16 @@ class UrgentCommandsTest {
     var hasPassed = new AtomicBoolean();
     var overtaken = new AtomicInteger();
     var machine =
-        new Scripted((self, step, at) -> {
-          if (step.equals("urgent")) {
-            hasPassed.set(true);
-          } else if (step.equals("slow") && hasPassed.get()) {
-            overtaken.incrementAndGet();
-          } else {
-            LockSupport.parkNanos(10_000_000);
-          }
-        });
+        new Scripted(
+            (self, step, at) -> {
+              if (step.equals("urgent")) {
+                hasPassed.set(true);
+              } else if (step.equals("slow") && hasPassed.get()) {
+                overtaken.incrementAndGet();
+              } else {
+                LockSupport.parkNanos(10_000_000);
+              }
+            });
     Duration patience = Duration.ofMinutes(10);
     try (var replica = Replica.builder(machine).node(node -> ClusterFixture.alone(node)).start();
         var client = replica.endpoint().client()) {

@@ -99,19 +99,21 @@ class JsonOutputTest {
         node.propose(1L).join();
         node.snapshot().join();
       }
-      eventually(() ->
-          assertThat(paxos(0, "status", "--endpoint=" + page.page()))
-              .contains(".lagMillis integer", ".stallMillis integer")
-              .contains(".slotsPerSecond[] integer", ".certificateValidSeconds integer")
-              .contains(".state.lastRestoreMillis integer")
-              .contains(".members[].roundTripMicros integer")
-              .contains(".members[].quorumDelayMicros integer"));
+      eventually(
+          () ->
+              assertThat(paxos(0, "status", "--endpoint=" + page.page()))
+                  .contains(".lagMillis integer", ".stallMillis integer")
+                  .contains(".slotsPerSecond[] integer", ".certificateValidSeconds integer")
+                  .contains(".state.lastRestoreMillis integer")
+                  .contains(".members[].roundTripMicros integer")
+                  .contains(".members[].quorumDelayMicros integer"));
 
       var _ = one.changeMembers(it -> it.add(3, address));
-      eventually(() ->
-          assertThat(paxos(1, "status", "--endpoint=" + itsPage.page()))
-              .contains(".fetching.slot integer", ".fetching.bytes integer")
-              .contains(".fetching.totalBytes integer"));
+      eventually(
+          () ->
+              assertThat(paxos(1, "status", "--endpoint=" + itsPage.page()))
+                  .contains(".fetching.slot integer", ".fetching.bytes integer")
+                  .contains(".fetching.totalBytes integer"));
     }
   }
 

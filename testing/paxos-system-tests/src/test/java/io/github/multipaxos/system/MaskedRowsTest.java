@@ -157,8 +157,12 @@ class MaskedRowsTest {
                     member.http(request, "Accept: text/plain"),
                     member.http(request + "format=plain"),
                     member.http(request + "format=csv")))
-            .allSatisfy(it ->
-                assertThat(it).startsWith("HTTP/1.1 200").contains("***").doesNotContain(SECRET));
+            .allSatisfy(
+                it ->
+                    assertThat(it)
+                        .startsWith("HTTP/1.1 200")
+                        .contains("***")
+                        .doesNotContain(SECRET));
       }
     }
     assertThat(member.paxos("get", "keys", "1"))

@@ -108,10 +108,11 @@ class ReplicaPortsTest {
     String address = "127.0.0.1:" + Loopback.freePort();
     String first = Loopback.members(1).toString();
     FutureTask<Void> witness =
-        new FutureTask<>(() -> {
-          Replica.runWitness("sum", ports().or(member(2, first + ",2=" + address)), "other");
-          return null;
-        });
+        new FutureTask<>(
+            () -> {
+              Replica.runWitness("sum", ports().or(member(2, first + ",2=" + address)), "other");
+              return null;
+            });
     Thread thread = new Thread(witness);
 
     try (var main = Replica.start(new Sum(), member(1, first));

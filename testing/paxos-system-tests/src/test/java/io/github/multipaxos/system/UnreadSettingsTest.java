@@ -128,10 +128,11 @@ class UnreadSettingsTest {
     Settings tls = tls();
     try (PaxosHost host = PaxosHost.builder().settings(member(Map.of())).start()) {
       assertThatIllegalArgumentException()
-          .isThrownBy(() ->
-              Replica.builder(new ReplicaPortsTest.Sum())
-                  .node(host.main().andThen(it -> it.settings(tls)))
-                  .start())
+          .isThrownBy(
+              () ->
+                  Replica.builder(new ReplicaPortsTest.Sum())
+                      .node(host.main().andThen(it -> it.settings(tls)))
+                      .start())
           .withMessageContaining("give the settings to its host");
     }
   }

@@ -129,23 +129,25 @@ class CoordinationServerTest {
     cluster.config(Codec.strings()).put("key", "value").join();
 
     eventually()
-        .untilAsserted(() ->
-            assertThat(get(page, "status.txt"))
-                .containsPattern("billing +holds +alice +" + token)
-                .containsPattern("(billing +waits +bob .*\n){10}billing +waits +2 more"));
+        .untilAsserted(
+            () ->
+                assertThat(get(page, "status.txt"))
+                    .containsPattern("billing +holds +alice +" + token)
+                    .containsPattern("(billing +waits +bob .*\n){10}billing +waits +2 more"));
     String tags = "{cluster=\"coordination\",node=\"1\"} ";
     eventually()
-        .untilAsserted(() ->
-            assertThat(get(page, "metrics"))
-                .contains(
-                    "paxos_sessions" + tags + "1.0",
-                    "paxos_locks_held" + tags + "1.0",
-                    "paxos_locks_waiters" + tags + "12.0",
-                    "paxos_config_entries" + tags + "1.0",
-                    "paxos_clients_connections" + tags + "1.0",
-                    "paxos_clients_refusals_total" + tags + "0.0",
-                    "paxos_leading" + tags + "1.0",
-                    "disk_free_bytes"));
+        .untilAsserted(
+            () ->
+                assertThat(get(page, "metrics"))
+                    .contains(
+                        "paxos_sessions" + tags + "1.0",
+                        "paxos_locks_held" + tags + "1.0",
+                        "paxos_locks_waiters" + tags + "12.0",
+                        "paxos_config_entries" + tags + "1.0",
+                        "paxos_clients_connections" + tags + "1.0",
+                        "paxos_clients_refusals_total" + tags + "0.0",
+                        "paxos_leading" + tags + "1.0",
+                        "disk_free_bytes"));
   }
 
   @Test
@@ -161,9 +163,11 @@ class CoordinationServerTest {
         .untilAsserted(
             () -> assertThat(get(page, "status.txt")).containsPattern("one +commit +orders"));
     eventually()
-        .untilAsserted(() ->
-            assertThat(get(page, "metrics"))
-                .contains("paxos_transactions_in_doubt{cluster=\"coordination\",node=\"1\"} 1.0"));
+        .untilAsserted(
+            () ->
+                assertThat(get(page, "metrics"))
+                    .contains(
+                        "paxos_transactions_in_doubt{cluster=\"coordination\",node=\"1\"} 1.0"));
   }
 
   @Test
@@ -227,8 +231,10 @@ class CoordinationServerTest {
     assertAdmitted(client(server).tls(issue("client", clients)));
     assertDenied(client(server).tls(port.authorities()));
     assertThatIllegalArgumentException()
-        .isThrownBy(() ->
-            start(Map.of(), words(options("--tls", node) + " " + options("--client-tls", node))))
+        .isThrownBy(
+            () ->
+                start(
+                    Map.of(), words(options("--tls", node) + " " + options("--client-tls", node))))
         .withMessageContaining("an authority of their own");
   }
 

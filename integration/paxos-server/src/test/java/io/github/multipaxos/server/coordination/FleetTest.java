@@ -158,12 +158,13 @@ class FleetTest {
     assertThat(get(first, "metrics") + get(second, "metrics"))
         .containsPattern("paxos_fleet_grants_total\\S+ [1-9]");
     eventually()
-        .untilAsserted(() ->
-            assertThat(
-                    post(first, "transfer", "3")
-                        + post(second, "transfer", "3")
-                        + post(anew, "transfer", "3"))
-                .containsPattern("200 node [1-9]0003 leads"));
+        .untilAsserted(
+            () ->
+                assertThat(
+                        post(first, "transfer", "3")
+                            + post(second, "transfer", "3")
+                            + post(anew, "transfer", "3"))
+                    .containsPattern("200 node [1-9]0003 leads"));
   }
 
   @ParameterizedTest

@@ -58,15 +58,16 @@ final class Load {
   private void propose(Command command) {
     var _ =
         node.propose(command)
-            .whenComplete((result, failure) -> {
-              if (failure != null) {
-                failures.incrementAndGet();
-              } else {
-                succeeded();
-                increments.addAndGet(command instanceof Command.Add ? 1 : 0);
-              }
-              inFlight.release();
-            });
+            .whenComplete(
+                (result, failure) -> {
+                  if (failure != null) {
+                    failures.incrementAndGet();
+                  } else {
+                    succeeded();
+                    increments.addAndGet(command instanceof Command.Add ? 1 : 0);
+                  }
+                  inFlight.release();
+                });
   }
 
   private synchronized void succeeded() {

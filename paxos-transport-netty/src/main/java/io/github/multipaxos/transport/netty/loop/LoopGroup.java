@@ -38,10 +38,11 @@ public class LoopGroup {
   public LoopGroup(int count, ThreadFactory threads, SelectStrategyFactory strategy) {
     LoopFactory factory = LoopFactory.forThisNetty();
     loops =
-        Stream.generate(() ->
-                Epoll.isAvailable()
-                    ? factory.epoll(threads, strategy)
-                    : factory.nio(threads, strategy))
+        Stream.generate(
+                () ->
+                    Epoll.isAvailable()
+                        ? factory.epoll(threads, strategy)
+                        : factory.nio(threads, strategy))
             .limit(count)
             .toList();
   }

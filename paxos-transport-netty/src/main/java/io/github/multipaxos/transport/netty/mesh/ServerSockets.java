@@ -57,9 +57,10 @@ final class ServerSockets {
   private static void closeWith(Channel first, Channel further) {
     first
         .closeFuture()
-        .addListener(closed -> {
-          var _ = further.close();
-        });
+        .addListener(
+            closed -> {
+              var _ = further.close();
+            });
   }
 
   /** Returns a bound socket. {@code accepted} adds the handlers of each connection. */

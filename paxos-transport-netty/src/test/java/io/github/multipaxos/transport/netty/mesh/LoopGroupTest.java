@@ -26,10 +26,11 @@ class LoopGroupTest {
 
   @Test
   void turnsToItsTimersWhileOneStepFollowsAnother() throws Exception {
-    loop.execute(() -> {
-      var _ = loop.schedule(() -> stepsBeforeTimer.complete(steps), 0, TimeUnit.MILLISECONDS);
-      step();
-    });
+    loop.execute(
+        () -> {
+          var _ = loop.schedule(() -> stepsBeforeTimer.complete(steps), 0, TimeUnit.MILLISECONDS);
+          step();
+        });
 
     // Netty looks at the clock after every 64 tasks. A second has room for 1,000 steps.
     assertThat(stepsBeforeTimer.get(60, TimeUnit.SECONDS)).isLessThanOrEqualTo(3 * 64);

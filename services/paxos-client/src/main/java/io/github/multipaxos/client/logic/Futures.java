@@ -18,16 +18,17 @@ public final class Futures {
       Consumer<? super T> onSuccess,
       Consumer<Throwable> onFailure) {
     var _ =
-        future.whenComplete((value, failure) ->
-            Serial.handOver(
-                executor,
-                () -> {
-                  if (failure == null) {
-                    onSuccess.accept(value);
-                  } else {
-                    onFailure.accept(unwrapped(failure));
-                  }
-                }));
+        future.whenComplete(
+            (value, failure) ->
+                Serial.handOver(
+                    executor,
+                    () -> {
+                      if (failure == null) {
+                        onSuccess.accept(value);
+                      } else {
+                        onFailure.accept(unwrapped(failure));
+                      }
+                    }));
   }
 
   /** Returns a future that completes on an executor. Cancelling it cancels {@code future}. */

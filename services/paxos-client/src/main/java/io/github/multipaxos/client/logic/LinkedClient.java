@@ -185,9 +185,10 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
         span,
         trace -> {
           CompletableFuture<Object> result = new CompletableFuture<>();
-          span.runInTrace(() ->
-              Futures.when(
-                  call.get(), Runnable::run, result::complete, result::completeExceptionally));
+          span.runInTrace(
+              () ->
+                  Futures.when(
+                      call.get(), Runnable::run, result::complete, result::completeExceptionally));
           return result;
         });
   }

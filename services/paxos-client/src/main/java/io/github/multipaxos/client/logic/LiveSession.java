@@ -238,10 +238,11 @@ final class LiveSession<C, R> {
   private void renewAtOnce() {
     context
         .serial()
-        .executeFirst(() -> {
-          isRenewalDue = id != null;
-          check();
-        });
+        .executeFirst(
+            () -> {
+              isRenewalDue = id != null;
+              check();
+            });
   }
 
   /** Does what is due, and sets the timer for what is due next. */
@@ -347,11 +348,12 @@ final class LiveSession<C, R> {
   Registration onStatus(Consumer<SessionStatus> listener) {
     context
         .serial()
-        .execute(() -> {
-          announce();
-          listeners.add(listener);
-          listener.accept(announced);
-        });
+        .execute(
+            () -> {
+              announce();
+              listeners.add(listener);
+              listener.accept(announced);
+            });
     return () -> context.serial().execute(() -> listeners.remove(listener));
   }
 

@@ -151,13 +151,14 @@ public final class PooledQuery<T> {
               Duration.ofMillis(100)));
     }
     var _ =
-        result.whenComplete((answer, failure) -> {
-          timer.close();
-          if (failure != null) {
-            pool.withdraw(task);
-            times.count(RequestOutcome.ABANDONED, NO_CODE); // if it was cancelled
-          }
-        });
+        result.whenComplete(
+            (answer, failure) -> {
+              timer.close();
+              if (failure != null) {
+                pool.withdraw(task);
+                times.count(RequestOutcome.ABANDONED, NO_CODE); // if it was cancelled
+              }
+            });
   }
 
   /** Sets the timer for the next renewal, or for the timeout. */

@@ -237,15 +237,16 @@ final class SessionCommands<C, R> {
       return;
     }
     var _ =
-        first.whenComplete((response, failure) -> {
-          if (failure == null) {
-            context.onSeen(response.slot());
-            call.onOutcome(() -> onReply(call, new Timed<>(response, sent), false));
-          } else {
-            long left = leftNanos - (context.clock().nanos() - sent.nanos());
-            repeat(call, id, owner.timed(command, sent, first), left);
-          }
-        });
+        first.whenComplete(
+            (response, failure) -> {
+              if (failure == null) {
+                context.onSeen(response.slot());
+                call.onOutcome(() -> onReply(call, new Timed<>(response, sent), false));
+              } else {
+                long left = leftNanos - (context.clock().nanos() - sent.nanos());
+                repeat(call, id, owner.timed(command, sent, first), left);
+              }
+            });
   }
 
   private SessionCommand<C> exec(Call<?> call, SessionId id) {
@@ -361,10 +362,11 @@ final class SessionCommands<C, R> {
                   () ->
                       context
                           .serial()
-                          .execute(() ->
-                              sent.stream()
-                                  .filter(call -> !call.hasEnded)
-                                  .forEach(call -> call.fail(failure))));
+                          .execute(
+                              () ->
+                                  sent.stream()
+                                      .filter(call -> !call.hasEnded)
+                                      .forEach(call -> call.fail(failure))));
     }
   }
 }

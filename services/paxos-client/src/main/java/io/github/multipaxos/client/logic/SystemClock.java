@@ -65,12 +65,13 @@ public final class SystemClock implements ClientClock {
     }
     Serial inOrder = new Serial(own);
     return task ->
-        inOrder.execute(() -> {
-          try {
-            executor.execute(task);
-          } catch (RejectedExecutionException e) {
-            own.execute(task);
-          }
-        });
+        inOrder.execute(
+            () -> {
+              try {
+                executor.execute(task);
+              } catch (RejectedExecutionException e) {
+                own.execute(task);
+              }
+            });
   }
 }

@@ -34,11 +34,12 @@ final class TracedCall<T> extends TracedStage<T> {
       throw e;
     }
     var _ =
-        traced.untraced.handle((value, failure) -> {
-          span.end(failure);
-          traced.settle(value, failure);
-          return null;
-        });
+        traced.untraced.handle(
+            (value, failure) -> {
+              span.end(failure);
+              traced.settle(value, failure);
+              return null;
+            });
     return traced;
   }
 

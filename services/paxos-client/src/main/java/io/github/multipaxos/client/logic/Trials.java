@@ -234,12 +234,13 @@ public final class Trials<C, T> {
 
   private void follow(CompletableFuture<Effect> read, Waiting waiting) {
     var _ =
-        read.whenComplete((any, failure) -> {
-          if (failure != null && withdraw(waiting)) {
-            waiting.result.completeExceptionally(failure);
-          }
-          drain();
-        });
+        read.whenComplete(
+            (any, failure) -> {
+              if (failure != null && withdraw(waiting)) {
+                waiting.result.completeExceptionally(failure);
+              }
+              drain();
+            });
   }
 
   /** Returns false if the request has been taken to be proposed. */
@@ -320,7 +321,8 @@ public final class Trials<C, T> {
 
   private static <V> void pass(CompletableFuture<V> from, CompletableFuture<V> to) {
     var _ =
-        from.handle((value, failure) ->
-            failure == null ? to.complete(value) : to.completeExceptionally(failure));
+        from.handle(
+            (value, failure) ->
+                failure == null ? to.complete(value) : to.completeExceptionally(failure));
   }
 }

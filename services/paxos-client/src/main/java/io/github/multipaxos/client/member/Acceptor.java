@@ -295,15 +295,16 @@ final class Acceptor {
     if (source != null && isReloading.compareAndSet(false, true)) {
       loops
           .tls()
-          .execute(() -> {
-            try {
-              context = certificate.follow(checked(source.get()));
-            } catch (SSLException | RuntimeException e) {
-              LOG.warn("the client port keeps its previous TLS context", e);
-            } finally {
-              isReloading.set(false);
-            }
-          });
+          .execute(
+              () -> {
+                try {
+                  context = certificate.follow(checked(source.get()));
+                } catch (SSLException | RuntimeException e) {
+                  LOG.warn("the client port keeps its previous TLS context", e);
+                } finally {
+                  isReloading.set(false);
+                }
+              });
     }
   }
 

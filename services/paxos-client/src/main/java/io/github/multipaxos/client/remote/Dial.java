@@ -167,18 +167,19 @@ final class Dial {
             .connect(new InetSocketAddress(address, route.address.port()));
     channel = connected.channel();
     askedNanos = System.nanoTime();
-    connected.addListener(done -> {
-      if (!loop.inEventLoop()) { // no socket could be created, so it has no loop
-        later(() -> fail(new IOException("cannot open a socket: " + done.cause())));
-      } else if (done.isSuccess() && !isOver) {
-        open(connected.channel(), engine);
-      } else if (left > 1 && !isOver) {
-        route.turn++;
-        connect(addresses, left - 1, engine);
-      } else if (!isOver) {
-        fail(new IOException("cannot connect: " + done.cause().getMessage()));
-      }
-    });
+    connected.addListener(
+        done -> {
+          if (!loop.inEventLoop()) { // no socket could be created, so it has no loop
+            later(() -> fail(new IOException("cannot open a socket: " + done.cause())));
+          } else if (done.isSuccess() && !isOver) {
+            open(connected.channel(), engine);
+          } else if (left > 1 && !isOver) {
+            route.turn++;
+            connect(addresses, left - 1, engine);
+          } else if (!isOver) {
+            fail(new IOException("cannot connect: " + done.cause().getMessage()));
+          }
+        });
   }
 
   private void open(Channel connected, @Nullable SSLEngine engine) {
@@ -192,13 +193,14 @@ final class Dial {
     SslHandler tls = new BoundedSslHandler(engine, connected, threads.loops.tls());
     tls.setHandshakeTimeoutMillis(0);
     tls.handshakeFuture()
-        .addListener(done -> {
-          if (done.isSuccess()) {
-            greet(connection, engine);
-          } else {
-            connection.onFailure(done.cause());
-          }
-        });
+        .addListener(
+            done -> {
+              if (done.isSuccess()) {
+                greet(connection, engine);
+              } else {
+                connection.onFailure(done.cause());
+              }
+            });
     connected.pipeline().addFirst(tls);
   }
 

@@ -54,8 +54,11 @@ final class Routes {
     }
     List<Route> dropped =
         all().stream()
-            .filter(it ->
-                !it.isSeed && !announced.containsKey(it.address) && !unlocated.contains(it.node))
+            .filter(
+                it ->
+                    !it.isSeed
+                        && !announced.containsKey(it.address)
+                        && !unlocated.contains(it.node))
             .toList();
     dropped.forEach(it -> routes.remove(it.address));
     announced
@@ -73,10 +76,11 @@ final class Routes {
     return all().stream()
         .filter(it -> it.untilDial(nowNanos) <= 0)
         .min(
-            Comparator.comparingLong((Route it) ->
-                    it.failure == null && it.dials.isEmpty()
-                        ? Long.MIN_VALUE
-                        : it.untilDial(nowNanos))
+            Comparator.comparingLong(
+                    (Route it) ->
+                        it.failure == null && it.dials.isEmpty()
+                            ? Long.MIN_VALUE
+                            : it.untilDial(nowNanos))
                 .thenComparing(it -> favourite == 0 || it.node != favourite))
         .orElse(null);
   }
@@ -100,10 +104,11 @@ final class Routes {
   /** Returns the addresses that may lead to a member, the likeliest first. */
   List<Route> toward(int member) {
     return all().stream()
-        .filter(it ->
-            it.mayLeadTo(member)
-                || it.announcedNode == member
-                || (it.node == 0 && it.announcedNode == 0))
+        .filter(
+            it ->
+                it.mayLeadTo(member)
+                    || it.announcedNode == member
+                    || (it.node == 0 && it.announcedNode == 0))
         .sorted(
             Comparator.comparing((Route it) -> it.node != member)
                 .thenComparing(it -> !it.mayLeadTo(member)))
@@ -130,9 +135,10 @@ final class Routes {
   /** Returns whether a member has refused the connection because of a dispute (rule BD8). */
   boolean isAnyDisputed() {
     return all().stream()
-        .anyMatch(it ->
-            it.failure instanceof RejectedException why
-                && why.code().equals(ErrorCodes.STATE_DISPUTED));
+        .anyMatch(
+            it ->
+                it.failure instanceof RejectedException why
+                    && why.code().equals(ErrorCodes.STATE_DISPUTED));
   }
 
   boolean isAnyBusy() {

@@ -156,14 +156,15 @@ final class Scout {
     timed = call;
     long sentNanos = nanos.getAsLong();
     var _ =
-        call.result.whenComplete((result, failure) -> {
-          if (call.equals(timed)) {
-            timed = null;
-            if (failure == null) {
-              leastNanos = Math.min(leastNanos, nanos.getAsLong() - sentNanos);
-            }
-          }
-        });
+        call.result.whenComplete(
+            (result, failure) -> {
+              if (call.equals(timed)) {
+                timed = null;
+                if (failure == null) {
+                  leastNanos = Math.min(leastNanos, nanos.getAsLong() - sentNanos);
+                }
+              }
+            });
   }
 
   /** Ticks go on only while there is something to do, so an idle client has none. */

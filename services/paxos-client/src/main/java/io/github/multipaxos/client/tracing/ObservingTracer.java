@@ -133,14 +133,15 @@ final class ObservingTracer implements CallTracer {
 
     @Override
     public void end(@Nullable Throwable failure) {
-      guarded(() -> {
-        String outcome = Outcomes.outcomeOf(failure);
-        String code = outcomes.codeOf(failure);
-        own.lowCardinalityKeyValue("outcome", outcome).lowCardinalityKeyValue("code", code);
-        if (failure != null) {
-          own.error(new RequestFailedException(outcome + " code=" + code));
-        }
-      });
+      guarded(
+          () -> {
+            String outcome = Outcomes.outcomeOf(failure);
+            String code = outcomes.codeOf(failure);
+            own.lowCardinalityKeyValue("outcome", outcome).lowCardinalityKeyValue("code", code);
+            if (failure != null) {
+              own.error(new RequestFailedException(outcome + " code=" + code));
+            }
+          });
       guarded(own::stop);
     }
 

@@ -37,10 +37,11 @@ class CallbacksTest {
   @Test
   void runsQuickCallbacksOnOneThreadAndThenKeepsNoTimer() {
     for (int i = 0; i < 1000; i++) {
-      callbacks.execute(() -> {
-        seen.add(Thread.currentThread().isInterrupted() ? 1 : 0);
-        Thread.currentThread().interrupt();
-      });
+      callbacks.execute(
+          () -> {
+            seen.add(Thread.currentThread().isInterrupted() ? 1 : 0);
+            Thread.currentThread().interrupt();
+          });
     }
 
     threads.remove().run();
@@ -53,18 +54,19 @@ class CallbacksTest {
 
   @Test
   void leavesACallbackThatBlocksToItself() {
-    callbacks.execute(() -> {
-      callbacks.execute(() -> seen.add(1));
-      clock.advance(15);
-      assertThat(threads).isEmpty();
-      clock.advance(1);
-      threads.remove().run();
-      threads.forEach(Runnable::run);
-      threads.clear();
-      callbacks.execute(() -> seen.add(2));
-      threads.remove().run(); // without a second wait
-      seen.add(3);
-    });
+    callbacks.execute(
+        () -> {
+          callbacks.execute(() -> seen.add(1));
+          clock.advance(15);
+          assertThat(threads).isEmpty();
+          clock.advance(1);
+          threads.remove().run();
+          threads.forEach(Runnable::run);
+          threads.clear();
+          callbacks.execute(() -> seen.add(2));
+          threads.remove().run(); // without a second wait
+          seen.add(3);
+        });
 
     threads.remove().run();
 
@@ -199,10 +201,11 @@ class CallbacksTest {
     PaxosClient<String, String, String> client =
         LinkedClient.start(link, ClientOptions.defaults(), clock, () -> 1);
     for (int i = 0; i < count; i++) {
-      callbacks.execute(() -> {
-        var _ = client.query(Consistency.LINEARIZABLE, "next", Duration.ofMinutes(1));
-        afterAsking.run();
-      });
+      callbacks.execute(
+          () -> {
+            var _ = client.query(Consistency.LINEARIZABLE, "next", Duration.ofMinutes(1));
+            afterAsking.run();
+          });
     }
     threads.remove().run();
   }

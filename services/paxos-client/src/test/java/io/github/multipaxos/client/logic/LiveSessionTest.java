@@ -171,9 +171,10 @@ class LiveSessionTest extends WithFakeLink {
   @Test
   void goesOnWhenAListenerThrowsOrLeaves() {
     var session = open();
-    session.onStatus(status -> {
-      throw new IllegalStateException("a bug");
-    });
+    session.onStatus(
+        status -> {
+          throw new IllegalStateException("a bug");
+        });
     session.onStatus(heard::add).close();
     session.onStatus(heard::add);
     clock.advance(SAFE_MILLIS);

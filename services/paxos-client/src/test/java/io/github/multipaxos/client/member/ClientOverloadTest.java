@@ -101,17 +101,18 @@ class ClientOverloadTest {
       int number = numbered;
       offered++;
       var _ =
-          request.whenComplete((result, failure) -> {
-            if (failure == null) {
-              done++;
-            } else if (failure instanceof RejectedException it
-                && it.code().equals(ErrorCodes.OVERLOADED)) {
-              shed++;
-              rejected.set(number);
-            } else {
-              other++;
-            }
-          });
+          request.whenComplete(
+              (result, failure) -> {
+                if (failure == null) {
+                  done++;
+                } else if (failure instanceof RejectedException it
+                    && it.code().equals(ErrorCodes.OVERLOADED)) {
+                  shed++;
+                  rejected.set(number);
+                } else {
+                  other++;
+                }
+              });
     }
   }
 

@@ -205,26 +205,29 @@ class FailoverTest {
         site.own(
             Site.to()
                 .seeds("127.0.0.1:" + down.port() + ",gone.test:7101")
-                .lookup(host -> {
-                  if (host.equals("gone.test")) {
-                    throw new UnknownHostException(host);
-                  }
-                  return InetAddress.getAllByName(host);
-                })
+                .lookup(
+                    host -> {
+                      if (host.equals("gone.test")) {
+                        throw new UnknownHostException(host);
+                      }
+                      return InetAddress.getAllByName(host);
+                    })
                 .start());
     Duration brief = Duration.ofMillis(100);
 
     await()
         .atMost(Site.LONG)
-        .untilAsserted(() -> {
-          for (var call :
-              List.of(client.exec("add", brief), client.query(Consistency.LOCAL, "get", brief))) {
-            assertThat(failure(call))
-                .isInstanceOf(RejectedException.class)
-                .hasMessageContaining(down.port() + " (cannot connect")
-                .hasMessageContaining("gone.test:7101 (unknown host)");
-          }
-        });
+        .untilAsserted(
+            () -> {
+              for (var call :
+                  List.of(
+                      client.exec("add", brief), client.query(Consistency.LOCAL, "get", brief))) {
+                assertThat(failure(call))
+                    .isInstanceOf(RejectedException.class)
+                    .hasMessageContaining(down.port() + " (cannot connect")
+                    .hasMessageContaining("gone.test:7101 (unknown host)");
+              }
+            });
   }
 
   @Test
@@ -273,9 +276,10 @@ class FailoverTest {
       until(() -> where(mover).equals("" + target));
       get(mover.exec("add"));
       assertThat(watcher.events()).containsExactly("" + ++added);
-      until(() ->
-          servers.get(target - 1).watches() == 1
-              && servers.stream().mapToInt(ClientServer::connections).sum() == 2);
+      until(
+          () ->
+              servers.get(target - 1).watches() == 1
+                  && servers.stream().mapToInt(ClientServer::connections).sum() == 2);
     }
     assertThat(where(stayer)).isEqualTo(stay);
   }
@@ -307,10 +311,11 @@ class FailoverTest {
 
     members.get(1).close();
 
-    until(() ->
-        failure(client.query(Consistency.LINEARIZABLE, "get", Duration.ofMillis(200)))
-            .getMessage()
-            .contains("the member cannot serve"));
+    until(
+        () ->
+            failure(client.query(Consistency.LINEARIZABLE, "get", Duration.ofMillis(200)))
+                .getMessage()
+                .contains("the member cannot serve"));
     assertThat(site.raw(server).greet("", "").getGoodbye().getReason()).isEqualTo("NO_QUORUM");
   }
 

@@ -119,10 +119,11 @@ class ScriptedServerTest {
     var patient = client.exec("add", Duration.ofHours(1));
     var later = client.exec("add", Duration.ofMillis(600));
     var sooner = client.exec("add", Duration.ofMillis(300));
-    Site.until(() -> {
-      server.send(Wire.ToClient.newBuilder().setPing(Protocol.EMPTY));
-      return sooner.isCompletedExceptionally() && later.isCompletedExceptionally();
-    });
+    Site.until(
+        () -> {
+          server.send(Wire.ToClient.newBuilder().setPing(Protocol.EMPTY));
+          return sooner.isCompletedExceptionally() && later.isCompletedExceptionally();
+        });
 
     assertThat(patient).isNotDone();
   }

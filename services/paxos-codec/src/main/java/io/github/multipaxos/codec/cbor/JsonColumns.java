@@ -31,8 +31,9 @@ final class JsonColumns {
       }
       shape
           .fields()
-          .forEach(it ->
-              fields.computeIfAbsent(it.getKey(), any -> new ArrayList<>()).add(it.getValue()));
+          .forEach(
+              it ->
+                  fields.computeIfAbsent(it.getKey(), any -> new ArrayList<>()).add(it.getValue()));
     }
     List<List<String>> columns = new ArrayList<>();
     fields.forEach(

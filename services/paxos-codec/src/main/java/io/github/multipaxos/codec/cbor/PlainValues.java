@@ -178,18 +178,21 @@ final class PlainValues {
     in.end();
     if (type != null) {
       type.defaults()
-          .forEach((name, hex) -> {
-            if (!fields.containsKey(escaped(shown(type, name)))
-                && !part(type, name).equals(Secrets.LABEL)) {
-              fields.put(escaped(shown(type, name)), readDefault(part(type, name), hex, in.path()));
+          .forEach(
+              (name, hex) -> {
+                if (!fields.containsKey(escaped(shown(type, name)))
+                    && !part(type, name).equals(Secrets.LABEL)) {
+                  fields.put(
+                      escaped(shown(type, name)), readDefault(part(type, name), hex, in.path()));
+                }
+              });
+      // Neither the presence nor the position of a secret tells whether it is stored.
+      type.parts.forEach(
+          (name, label) -> {
+            if (label.equals(Secrets.LABEL)) {
+              fields.put(escaped(shown(type, name)), Secrets.MASK);
             }
           });
-      // Neither the presence nor the position of a secret tells whether it is stored.
-      type.parts.forEach((name, label) -> {
-        if (label.equals(Secrets.LABEL)) {
-          fields.put(escaped(shown(type, name)), Secrets.MASK);
-        }
-      });
     }
     fields.keySet().forEach(this::measure);
     return fields;

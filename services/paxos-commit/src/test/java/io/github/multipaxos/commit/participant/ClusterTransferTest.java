@@ -195,17 +195,18 @@ class ClusterTransferTest {
       Kind last, boolean reachesWest, long moved) {
     Queue<Runnable> late = new ConcurrentLinkedQueue<>();
     Application dying =
-        new Application((bank, command, time) -> {
-          if (command.kind() == Kind.PREPARE) {
-            late.add(() -> bank.propose(command, PATIENCE).handle((reply, e) -> true).join());
-          }
-          if (command.kind() == Kind.PREPARE && last != Kind.PREPARE) {
-            return bank.propose(command, time);
-          } else if (command.kind() == last && reachesWest && bank.equals(westBank)) {
-            bank.propose(command, time).join();
-          }
-          return CompletableFuture.failedFuture(new IllegalStateException("dead"));
-        });
+        new Application(
+            (bank, command, time) -> {
+              if (command.kind() == Kind.PREPARE) {
+                late.add(() -> bank.propose(command, PATIENCE).handle((reply, e) -> true).join());
+              }
+              if (command.kind() == Kind.PREPARE && last != Kind.PREPARE) {
+                return bank.propose(command, time);
+              } else if (command.kind() == last && reachesWest && bank.equals(westBank)) {
+                bank.propose(command, time).join();
+              }
+              return CompletableFuture.failedFuture(new IllegalStateException("dead"));
+            });
     if (moved == 0) {
       assertThatThrownBy(() -> dying.transfer("bob", 30)).isInstanceOf(RejectedException.class);
     } else {
@@ -271,16 +272,17 @@ class ClusterTransferTest {
     var _ = new Application(Bank::propose);
 
     eventually()
-        .untilAsserted(() -> {
-          assertThat(eastBank.prepared() + westBank.prepared()).isZero();
-          long sum = 0;
-          for (int i = 0; i < begun.get(); i++) {
-            long credited = westBank.balance("t" + i);
-            assertThat(credited).isEqualTo(told.getOrDefault("t" + i, credited)).isLessThan(2);
-            sum += credited;
-          }
-          assertThat(sum + eastBank.balance("ann")).isEqualTo(1_000_000);
-        });
+        .untilAsserted(
+            () -> {
+              assertThat(eastBank.prepared() + westBank.prepared()).isZero();
+              long sum = 0;
+              for (int i = 0; i < begun.get(); i++) {
+                long credited = westBank.balance("t" + i);
+                assertThat(credited).isEqualTo(told.getOrDefault("t" + i, credited)).isLessThan(2);
+                sum += credited;
+              }
+              assertThat(sum + eastBank.balance("ann")).isEqualTo(1_000_000);
+            });
   }
 
   private static void transferUntil(

@@ -92,21 +92,25 @@ final class GroupWarnings {
       if (slot.lagOf(waiting) == Lag.NONE) {
 
         HoldUp.of(waiting, members, slot::lagOf)
-            .forEach(it ->
-                texts.putIfAbsent(
-                    it,
-                    "member %s has caught up with the group '%s', but cannot vote, because it waits for %s"
-                        .formatted(waiting, group, it)));
+            .forEach(
+                it ->
+                    texts.putIfAbsent(
+                        it,
+                        "member %s has caught up with the group '%s', but cannot vote, because it waits for %s"
+                            .formatted(waiting, group, it)));
       }
     }
     HoldUp.among(members.all(JOINING), slot::lagOf).stream()
         .filter(HoldUp::needsOperator)
-        .forEach(it ->
-            texts.putIfAbsent(it, "the group '%s' waits for the joining %s".formatted(group, it)));
+        .forEach(
+            it ->
+                texts.putIfAbsent(
+                    it, "the group '%s' waits for the joining %s".formatted(group, it)));
     return texts.entrySet().stream()
-        .map(it ->
-            new HostWarning(
-                it.getKey().needsOperator() ? Kind.OTHER : Kind.HELD_UP, it.getValue()));
+        .map(
+            it ->
+                new HostWarning(
+                    it.getKey().needsOperator() ? Kind.OTHER : Kind.HELD_UP, it.getValue()));
   }
 
   private static HostWarning waitsTo(Kind kind, String group, String why) {

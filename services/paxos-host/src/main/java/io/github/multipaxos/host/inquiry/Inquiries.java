@@ -233,9 +233,10 @@ public final class Inquiries {
     }
     return hosted.relayed().stream()
         .findFirst()
-        .map(it ->
-            "this host has just started, and reaches host %d only through another; a name may be cached"
-                .formatted(ReplicaIds.hostOf(it)));
+        .map(
+            it ->
+                "this host has just started, and reaches host %d only through another; a name may be cached"
+                    .formatted(ReplicaIds.hostOf(it)));
   }
 
   public long granted() {
@@ -285,13 +286,14 @@ public final class Inquiries {
           CompletableFuture.supplyAsync(this::survey, thread)
               .thenCompose(this::ask)
               .thenAcceptAsync(this::conclude, thread)
-              .whenComplete((done, failure) -> {
-                roundNanos = clock.nanos(); // a pause, also for hosts too slow to answer
-                isAsking.set(false);
-                if (failure != null && !isClosed) {
-                  LOG.warn("could not look after the members", failure);
-                }
-              });
+              .whenComplete(
+                  (done, failure) -> {
+                    roundNanos = clock.nanos(); // a pause, also for hosts too slow to answer
+                    isAsking.set(false);
+                    if (failure != null && !isClosed) {
+                      LOG.warn("could not look after the members", failure);
+                    }
+                  });
     }
   }
 
@@ -321,26 +323,31 @@ public final class Inquiries {
     String group = keeper.hosted().group();
     reports
         .entryOf(group, keepers, firstHosts, false)
-        .ifPresent(entry -> {
-          round.subjects.put(
-              group, new Round.Subject(Optional.of(keeper), entry, survey.callers()));
-          for (int host : survey.hosts()) {
-            keeper.addressOf(host).ifPresent(it -> round.questionTo(host, it).put(group, entry));
-          }
-        });
+        .ifPresent(
+            entry -> {
+              round.subjects.put(
+                  group, new Round.Subject(Optional.of(keeper), entry, survey.callers()));
+              for (int host : survey.hosts()) {
+                keeper
+                    .addressOf(host)
+                    .ifPresent(it -> round.questionTo(host, it).put(group, entry));
+              }
+            });
   }
 
   private CompletableFuture<Round> ask(Round round) {
     List<CompletableFuture<?>> calls = new ArrayList<>();
-    round.questions.forEach((host, entries) -> {
-      Member to = Member.parse(NodeId.of(host), round.addresses.getOrDefault(host, ""));
-      boolean isTelling = newcomers.containsKey(host);
-      calls.add(
-          platform
-              .ask(to, reportOf(entries, isTelling))
-              .whenCompleteAsync(
-                  (bytes, failure) -> onAnswer(round, host, isTelling, bytes, failure), thread));
-    });
+    round.questions.forEach(
+        (host, entries) -> {
+          Member to = Member.parse(NodeId.of(host), round.addresses.getOrDefault(host, ""));
+          boolean isTelling = newcomers.containsKey(host);
+          calls.add(
+              platform
+                  .ask(to, reportOf(entries, isTelling))
+                  .whenCompleteAsync(
+                      (bytes, failure) -> onAnswer(round, host, isTelling, bytes, failure),
+                      thread));
+        });
     return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
         .handle((done, failure) -> round);
   }
@@ -464,8 +471,10 @@ public final class Inquiries {
                   .formatted(group, directory.notesOf(group))));
     }
     return GroupWarnings.obstacleOf(keeper)
-        .or(() ->
-            Optional.of(HostWarning.other("this host has no vote in the group '" + group + "'")))
+        .or(
+            () ->
+                Optional.of(
+                    HostWarning.other("this host has no vote in the group '" + group + "'")))
         .filter(it -> !keeper.isPaused());
   }
 
@@ -504,23 +513,25 @@ public final class Inquiries {
       List<Object> news = new ArrayList<>();
       question
           .entries()
-          .forEach((group, theirs) -> {
-            boolean isEmpty = theirs.replica().filter(StoredReplica::isEmpty).isPresent();
-            reports
-                .entryOf(group, keepers, firstHosts, isEmpty)
-                .ifPresent(it -> entries.put(group, it));
-            news.add(
-                List.of(
-                    group,
-                    theirs.state(),
-                    theirs.isStarted(),
-                    theirs.founders(),
-                    theirs.replica().map(StoredReplica::isAdmitted),
-                    theirs.ticket(),
-                    theirs.led().map(ClusterConfiguration::epoch),
-                    theirs.rival()));
-            Optional.ofNullable(keepers.get(group)).ifPresent(it -> it.onQuestion(host, theirs));
-          });
+          .forEach(
+              (group, theirs) -> {
+                boolean isEmpty = theirs.replica().filter(StoredReplica::isEmpty).isPresent();
+                reports
+                    .entryOf(group, keepers, firstHosts, isEmpty)
+                    .ifPresent(it -> entries.put(group, it));
+                news.add(
+                    List.of(
+                        group,
+                        theirs.state(),
+                        theirs.isStarted(),
+                        theirs.founders(),
+                        theirs.replica().map(StoredReplica::isAdmitted),
+                        theirs.ticket(),
+                        theirs.led().map(ClusterConfiguration::epoch),
+                        theirs.rival()));
+                Optional.ofNullable(keepers.get(group))
+                    .ifPresent(it -> it.onQuestion(host, theirs));
+              });
       if (!news.equals(lastHeard.put(host, news))) {
         isDue = true;
         if (fleet != null) {
@@ -542,17 +553,18 @@ public final class Inquiries {
     SortedSet<String> groups = new TreeSet<>(isNew ? report.withData() : Set.<String>of());
     report
         .entries()
-        .forEach((group, entry) -> {
-          GroupKeeper keeper = keepers.get(group);
-          if (keeper != null && keeper.state().isWaiting() && entry.state().isHistory()) {
-            // A file that was created by mistake must not wait for a later start (rule N16).
-            keeper.hosted().permit().ifPresent(FoundingPermit::take);
-          }
-          boolean canJoin = keeper != null && entry.led().isPresent();
-          if (entry.state().isHistory() && ((isNew && fleet != null) || canJoin)) {
-            groups.add(group);
-          }
-        });
+        .forEach(
+            (group, entry) -> {
+              GroupKeeper keeper = keepers.get(group);
+              if (keeper != null && keeper.state().isWaiting() && entry.state().isHistory()) {
+                // A file that was created by mistake must not wait for a later start (rule N16).
+                keeper.hosted().permit().ifPresent(FoundingPermit::take);
+              }
+              boolean canJoin = keeper != null && entry.led().isPresent();
+              if (entry.state().isHistory() && ((isNew && fleet != null) || canJoin)) {
+                groups.add(group);
+              }
+            });
     for (String group : groups.stream().limit(GroupNames.MAX_GROUPS).toList()) {
       GroupKeeper keeper = keepers.get(group);
       if (!directory.isElsewhere(group)

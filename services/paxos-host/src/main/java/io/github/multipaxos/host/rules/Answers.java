@@ -111,9 +111,10 @@ public record Answers(
     return entry.state() == State.EMPTY
         && entry
             .replica()
-            .map(it ->
-                !hostsOf(it).equals(own.founders())
-                    || it.peers().values().stream().anyMatch(this::isGone))
+            .map(
+                it ->
+                    !hostsOf(it).equals(own.founders())
+                        || it.peers().values().stream().anyMatch(this::isGone))
             .orElse(true);
   }
 
@@ -272,10 +273,11 @@ public record Answers(
   /** Returns the id under which the leader has added this host, if that has no vote (rule G3). */
   Optional<NodeId> addedId() {
     return led()
-        .flatMap(now ->
-            now.members().keySet().stream()
-                .filter(it -> ReplicaIds.hostOf(it) == self && !now.isVoter(it))
-                .findFirst());
+        .flatMap(
+            now ->
+                now.members().keySet().stream()
+                    .filter(it -> ReplicaIds.hostOf(it) == self && !now.isVoter(it))
+                    .findFirst());
   }
 
   private static Optional<ClusterConfiguration> ledBy(Collection<Entry> entries) {
@@ -334,10 +336,11 @@ public record Answers(
         .flatMap(it -> it.replica().stream())
         .filter(it -> isCopy(it, replica))
         .findFirst()
-        .map(it ->
-            "member "
-                + it.identity().node()
-                + " runs on an older copy of its directory, and may lack commands");
+        .map(
+            it ->
+                "member "
+                    + it.identity().node()
+                    + " runs on an older copy of its directory, and may lack commands");
   }
 
   /** A cluster has no id while a member that was lost holds up its upgrade (rules M11, N9). */
@@ -353,10 +356,11 @@ public record Answers(
     return clusterId != 0
         ? clusterId == now.clusterId()
         : replica.peers().values().stream()
-            .anyMatch(met ->
-                now.isVoter(met.node())
-                    && Objects.requireNonNull(now.members().get(met.node())).incarnation()
-                        == met.incarnation());
+            .anyMatch(
+                met ->
+                    now.isVoter(met.node())
+                        && Objects.requireNonNull(now.members().get(met.node())).incarnation()
+                            == met.incarnation());
   }
 
   private static boolean isCopy(StoredReplica peer, StoredReplica notes) {
@@ -382,8 +386,10 @@ public record Answers(
     }
     List<Integer> withData = hostsWith(it -> it.state() == State.DATA);
     List<Integer> voters =
-        hostsWith(it ->
-            it.state() == State.DATA && it.replica().filter(StoredReplica::isAdmitted).isPresent());
+        hostsWith(
+            it ->
+                it.state() == State.DATA
+                    && it.replica().filter(StoredReplica::isAdmitted).isPresent());
     if (2 * voters.size() > own.founders().size()) {
       return "the hosts " + withData + " have no leader yet; if this lasts, see their status";
     }

@@ -171,10 +171,11 @@ public final class Grants {
             earlier.stream().filter(it -> !members.all(Kind.LEAVING).contains(it)).findFirst();
         String address = addresses.apply(host);
         edit =
-            edit.andThen(to ->
-                old.ifPresentOrElse(
-                    it -> to.replace(it.value(), next.value(), address),
-                    () -> to.add(next.value(), address)));
+            edit.andThen(
+                to ->
+                    old.ifPresentOrElse(
+                        it -> to.replace(it.value(), next.value(), address),
+                        () -> to.add(next.value(), address)));
       }
     }
     if (grants.isEmpty()) {

@@ -139,14 +139,15 @@ public final class HostHandle implements PaxosHost {
             .toArray(CompletableFuture<?>[]::new);
     var _ =
         CompletableFuture.allOf(each)
-            .thenRun(() ->
-                running
-                    .obstacle()
-                    .ifPresentOrElse(
-                        why ->
-                            ready.completeExceptionally(
-                                new RejectedException(ErrorCodes.STOPPED, why)),
-                        () -> ready.complete(null)));
+            .thenRun(
+                () ->
+                    running
+                        .obstacle()
+                        .ifPresentOrElse(
+                            why ->
+                                ready.completeExceptionally(
+                                    new RejectedException(ErrorCodes.STOPPED, why)),
+                            () -> ready.complete(null)));
     return ready;
   }
 

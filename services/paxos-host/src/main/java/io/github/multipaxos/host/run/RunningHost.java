@@ -202,11 +202,12 @@ final class RunningHost implements HostedGroup.Host {
     return nodes.entrySet().stream()
         .findFirst()
         .filter(it -> !isServing || HostOptions.isMain(it.getKey()))
-        .flatMap(it ->
-            NodeHandle.of(it.getValue())
-                .status()
-                .failure()
-                .map(why -> "the group '" + it.getKey() + "' has stopped: " + why));
+        .flatMap(
+            it ->
+                NodeHandle.of(it.getValue())
+                    .status()
+                    .failure()
+                    .map(why -> "the group '" + it.getKey() + "' has stopped: " + why));
   }
 
   /** Returns why the host cannot become ready. */
@@ -242,9 +243,10 @@ final class RunningHost implements HostedGroup.Host {
       if (earlier != null) {
         platform
             .changes()
-            .execute(() ->
-                earlier.abandon(
-                    ErrorCodes.MEMBERS_CHANGED, "another change was requested on this host"));
+            .execute(
+                () ->
+                    earlier.abandon(
+                        ErrorCodes.MEMBERS_CHANGED, "another change was requested on this host"));
       }
       result = next.start(platform.changes());
     }

@@ -185,18 +185,19 @@ public final class MemberChange {
     Iterator<NodeId> leaving = begun.all(Kind.LEAVING).iterator();
     begun
         .members()
-        .forEach((replica, member) -> {
-          int host = ReplicaIds.hostOf(replica);
-          if (member.kind() != Kind.JOINING) {
-            return;
-          } else if (leaving.hasNext()) {
-            to.replace(ReplicaIds.hostOf(leaving.next()), host, member.address());
-          } else if (member.isWitness()) {
-            to.addWitness(host, member.address());
-          } else {
-            to.add(host, member.address());
-          }
-        });
+        .forEach(
+            (replica, member) -> {
+              int host = ReplicaIds.hostOf(replica);
+              if (member.kind() != Kind.JOINING) {
+                return;
+              } else if (leaving.hasNext()) {
+                to.replace(ReplicaIds.hostOf(leaving.next()), host, member.address());
+              } else if (member.isWitness()) {
+                to.addWitness(host, member.address());
+              } else {
+                to.add(host, member.address());
+              }
+            });
     leaving.forEachRemaining(it -> to.remove(ReplicaIds.hostOf(it)));
   }
 
@@ -330,11 +331,12 @@ public final class MemberChange {
   }
 
   private void finish() {
-    leftOut.forEach((group, node) -> {
-      if (NodeHandle.of(node).status().members().lastId() > 0) {
-        failures.put(group, unchanged(STARTED_LATE));
-      }
-    });
+    leftOut.forEach(
+        (group, node) -> {
+          if (NodeHandle.of(node).status().members().lastId() > 0) {
+            failures.put(group, unchanged(STARTED_LATE));
+          }
+        });
     if (failures.isEmpty()) {
       result.complete(null);
       return;

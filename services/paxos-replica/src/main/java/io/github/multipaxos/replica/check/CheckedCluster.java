@@ -83,9 +83,10 @@ public final class CheckedCluster<S, C, R> implements TestCluster<S, C, R> {
       return ReplicaHandle.startInTest(
           checked,
           SessionLimits.defaults(),
-          place.andThen(it ->
-              it.config(
-                  isHeld ? ReplayedNodes.WITHOUT_UPGRADES : ReplayedNodes.WITHOUT_SNAPSHOTS)));
+          place.andThen(
+              it ->
+                  it.config(
+                      isHeld ? ReplayedNodes.WITHOUT_UPGRADES : ReplayedNodes.WITHOUT_SNAPSHOTS)));
     }
 
     @Override

@@ -228,8 +228,9 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
         checkIndexFunctions(each);
         difference(each)
             .or(() -> isOfLibrary ? Optional.empty() : differenceOfReplies(first, second))
-            .or(() ->
-                events.equals(published) ? Optional.empty() : Optional.of("the events differ"))
+            .or(
+                () ->
+                    events.equals(published) ? Optional.empty() : Optional.of("the events differ"))
             .ifPresent(
                 it -> report("replicas differ after " + step + ": " + it + CAUSES + hintFor(each)));
       }

@@ -57,12 +57,13 @@ public final class MigrationRehearsal {
     Replica<?, ?, ?> replica = replicas.get();
     return migrators
         .apply(replica)
-        .flatMap(it -> {
-          ReplicaHandle.of(replica)
-              .millisToDeadline()
-              .join(); // It must have applied the last step.
-          return it.migrations().due(replica.node().commandVersion());
-        });
+        .flatMap(
+            it -> {
+              ReplicaHandle.of(replica)
+                  .millisToDeadline()
+                  .join(); // It must have applied the last step.
+              return it.migrations().due(replica.node().commandVersion());
+            });
   }
 
   /** Fails a test that has forgotten to raise the command version, and would rehearse nothing. */

@@ -153,14 +153,15 @@ public record SavedReleases<S, C, R>(
     }
     requirePassed(passed, objections);
     Set<String> doubts = new LinkedHashSet<>();
-    passed.forEach((file, it) -> {
-      covered.addAll(it.commands());
-      doubts.addAll(it.doubts());
-      if (!it.hasComparedResults()) {
-        withoutResults.add(file);
-        otherResults.addAll(it.otherResults());
-      }
-    });
+    passed.forEach(
+        (file, it) -> {
+          covered.addAll(it.commands());
+          doubts.addAll(it.doubts());
+          if (!it.hasComparedResults()) {
+            withoutResults.add(file);
+            otherResults.addAll(it.otherResults());
+          }
+        });
     doubts.forEach(warnings);
     if (withoutResults.size() == releases.size()) {
       warnings.accept(

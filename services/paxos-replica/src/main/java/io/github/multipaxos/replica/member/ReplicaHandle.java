@@ -206,21 +206,22 @@ public final class ReplicaHandle<S, C, R> implements Replica<S, C, R> {
   private CompletableFuture<R> resultOf(CompletableFuture<SessionResponse<Object>> response) {
     CompletableFuture<R> result = response.newIncompleteFuture();
     var _ =
-        response.handle((answer, failure) -> {
-          if (failure instanceof RejectedException it && it.code().equals(ErrorCodes.INVALID)) {
-            return result.completeExceptionally(Encodings.refusalOf(it));
-          } else if (failure != null) {
-            return result.completeExceptionally(failure);
-          }
-          Object reply = ((SessionReply.Applied<Object>) answer.reply()).result();
-          if (reply instanceof UncopiedResult uncopied) {
-            return result.completeExceptionally(uncopied.failure());
-          }
-          RuntimeException refusal = ApplyFailure.failureOf(reply);
-          return refusal != null
-              ? result.completeExceptionally(refusal)
-              : result.complete((R) (reply instanceof Carried typed ? typed.value() : reply));
-        });
+        response.handle(
+            (answer, failure) -> {
+              if (failure instanceof RejectedException it && it.code().equals(ErrorCodes.INVALID)) {
+                return result.completeExceptionally(Encodings.refusalOf(it));
+              } else if (failure != null) {
+                return result.completeExceptionally(failure);
+              }
+              Object reply = ((SessionReply.Applied<Object>) answer.reply()).result();
+              if (reply instanceof UncopiedResult uncopied) {
+                return result.completeExceptionally(uncopied.failure());
+              }
+              RuntimeException refusal = ApplyFailure.failureOf(reply);
+              return refusal != null
+                  ? result.completeExceptionally(refusal)
+                  : result.complete((R) (reply instanceof Carried typed ? typed.value() : reply));
+            });
     return result;
   }
 

@@ -239,15 +239,16 @@ public final class Migrator implements SteppedTask {
         stall.hasLasted(due.isPresent(), status.role() == Role.LEADER, isBehind, watch.steps());
     String known = obstacle;
     String why = known == null && watch.lacksRoom() ? FULL : known;
-    return due.flatMap(name -> {
-      if (isPaused(name, version)) {
-        return Optional.of(MigrationWatch.stalled(name, SKIPPED));
-      } else if (why != null) {
-        return Optional.of(MigrationWatch.stalled(name, why));
-      }
-      return watch
-          .warningAbout(name)
-          .or(() -> Optional.of(MigrationWatch.stalled(name, delay)).filter(it -> isLate));
-    });
+    return due.flatMap(
+        name -> {
+          if (isPaused(name, version)) {
+            return Optional.of(MigrationWatch.stalled(name, SKIPPED));
+          } else if (why != null) {
+            return Optional.of(MigrationWatch.stalled(name, why));
+          }
+          return watch
+              .warningAbout(name)
+              .or(() -> Optional.of(MigrationWatch.stalled(name, delay)).filter(it -> isLate));
+        });
   }
 }

@@ -67,11 +67,12 @@ public final class StepTrial {
   /** Returns what the rows that fit the budget would do to the tables. */
   public Effect run(MigrationStep step, long budgetNanos, Moment at) {
     reached = 0;
-    return calls.tryOut(() ->
-        reached =
-            migrations
-                .runWhile(step, at, done -> hasRoom(done, budgetNanos) && done < step.rows())
-                .rows());
+    return calls.tryOut(
+        () ->
+            reached =
+                migrations
+                    .runWhile(step, at, done -> hasRoom(done, budgetNanos) && done < step.rows())
+                    .rows());
   }
 
   /** There is time for a further row if one of the average cost would end within the budget. */

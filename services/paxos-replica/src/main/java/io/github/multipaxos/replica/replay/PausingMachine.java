@@ -49,9 +49,10 @@ final class PausingMachine<S, C, R> extends ServedMachine<S, C, R> implements En
 
   private void pause(Runnable call) {
     var _ =
-        clock.during(() -> {
-          call.run();
-          return call;
-        });
+        clock.during(
+            () -> {
+              call.run();
+              return call;
+            });
   }
 }

@@ -73,6 +73,7 @@ final class Answers {
   private long acknowledgedSlot;
   private int erasures;
   private long erasedNanos = Long.MIN_VALUE;
+  private long caughtUpNanos = Long.MIN_VALUE;
   private final LongSupplier nanos;
 
   Answers(Story story, LongSupplier nanos) {
@@ -119,8 +120,9 @@ final class Answers {
   /** Returns the outcomes of those commands that have run with their keys. */
   Map<Callers.KeyedOrder, Object> outcomesOf(List<Callers.KeyedOrder> orders) {
     Map<Callers.KeyedOrder, Object> outcomes = new LinkedHashMap<>();
-    orders.forEach(it ->
-        model.outcomeOf(it.key(), it.order()).ifPresent(outcome -> outcomes.put(it, outcome)));
+    orders.forEach(
+        it ->
+            model.outcomeOf(it.key(), it.order()).ifPresent(outcome -> outcomes.put(it, outcome)));
     return outcomes;
   }
 
@@ -130,12 +132,19 @@ final class Answers {
   void onErasure(CompletableFuture<?> erasure) {
     erasures++;
     var _ =
-        erasure.whenComplete((answer, failure) -> {
-          erasures--;
-          erasedNanos =
-              Math.max(
-                  erasedNanos, nanos.getAsLong() + (failure == null ? 0 : 150 * Cluster.SECOND));
-        });
+        erasure.whenComplete(
+            (answer, failure) -> {
+              erasures--;
+              erasedNanos =
+                  Math.max(
+                      erasedNanos,
+                      nanos.getAsLong() + (failure == null ? 0 : 150 * Cluster.SECOND));
+            });
+  }
+
+  /** Notes that a running member restores a snapshot, which lacks the results of its proposals. */
+  void onCatchUp() {
+    caughtUpNanos = nanos.getAsLong();
   }
 
   /** Forgets the calls that a restored backup lacks. */
@@ -246,7 +255,8 @@ final class Answers {
       return;
     }
     boolean hasRun = possible.stream().anyMatch(it -> !it.equals(Model.OTHER_COMMAND));
-    if (!isLost || (erasures == 0 && erasedNanos < fate.sentNanos) || !hasRun) {
+    boolean mayBeLost = erasures > 0 || Math.max(erasedNanos, caughtUpNanos) >= fate.sentNanos;
+    if (!isLost || !mayBeLost || !hasRun) {
       story.violate("V1", what);
     }
   }

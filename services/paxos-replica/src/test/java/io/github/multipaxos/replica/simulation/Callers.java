@@ -114,14 +114,15 @@ final class Callers {
     NodeProcess process = node.process;
     var _ =
         send(node, order, () -> its.urgent.exec(order, URGENT_TIMEOUT))
-            .whenComplete((result, failure) -> {
-              if (process.isAlive()) {
-                urgentCalls.remove(node.id);
-                if (failure != null) {
-                  cluster.rates.onUrgentFailure(node, began, failure);
-                }
-              }
-            });
+            .whenComplete(
+                (result, failure) -> {
+                  if (process.isAlive()) {
+                    urgentCalls.remove(node.id);
+                    if (failure != null) {
+                      cluster.rates.onUrgentFailure(node, began, failure);
+                    }
+                  }
+                });
   }
 
   private CompletableFuture<Object> send(
@@ -165,19 +166,20 @@ final class Callers {
     NodeProcess process = node.process;
     return client
         .query(Consistency.LINEARIZABLE, query, timeout)
-        .whenComplete((answer, failure) -> {
-          if (!process.threads().wereAllBusyAfter(began)) {
-            cluster.rates.onQuery(node, failure == null);
-          }
-          if (failure == null) {
-            long nanos = query instanceof Requests.Survey it ? it.millis() * 1_000_000 : 0;
-            process.shop().onQuery(answer.slot(), nanos);
-            cluster.story.count("a query");
-            cluster.answers.onAnswer(query, answer, leastSlot);
-          } else if (!(failure instanceof RejectedException)) {
-            cluster.story.violate("V1", query + " fails with " + failure);
-          }
-        });
+        .whenComplete(
+            (answer, failure) -> {
+              if (!process.threads().wereAllBusyAfter(began)) {
+                cluster.rates.onQuery(node, failure == null);
+              }
+              if (failure == null) {
+                long nanos = query instanceof Requests.Survey it ? it.millis() * 1_000_000 : 0;
+                process.shop().onQuery(answer.slot(), nanos);
+                cluster.story.count("a query");
+                cluster.answers.onAnswer(query, answer, leastSlot);
+              } else if (!(failure instanceof RejectedException)) {
+                cluster.story.violate("V1", query + " fails with " + failure);
+              }
+            });
   }
 
   /** Returns whether the watch of each replica has got the last event. */
@@ -192,15 +194,16 @@ final class Callers {
     Runnable again = () -> process.after(Cluster.SECOND, () -> watch(node, process, client));
     var _ =
         query(node, client, new Requests.Show("nobody"), ClientOptions.defaults().timeout())
-            .whenComplete((answer, failure) -> {
-              if (failure == null) {
-                client
-                    .watch("balance/", answer.slot())
-                    .subscribe(new Watcher(node, answer.slot(), again));
-              } else {
-                again.run();
-              }
-            });
+            .whenComplete(
+                (answer, failure) -> {
+                  if (failure == null) {
+                    client
+                        .watch("balance/", answer.slot())
+                        .subscribe(new Watcher(node, answer.slot(), again));
+                  } else {
+                    again.run();
+                  }
+                });
   }
 
   private final class Watcher implements Flow.Subscriber<Update<Object>> {

@@ -124,11 +124,12 @@ final class Customers {
       answer = way < 40 ? callers.propose(node, order) : callers.call(node, order);
     }
     var _ =
-        answer.whenComplete((result, failure) -> {
-          if (Answers.isAnswer(failure)) {
-            cluster.rates.onAnswer(node);
-          }
-        });
+        answer.whenComplete(
+            (result, failure) -> {
+              if (Answers.isAnswer(failure)) {
+                cluster.rates.onAnswer(node);
+              }
+            });
   }
 
   /** Returns a new command, the repeat of one, or another one with a used key. */

@@ -49,11 +49,12 @@ final class Deployments {
     this.customers = customers;
     this.callers = callers;
     this.random = random;
-    cluster.onStart(node -> {
-      if (!node.release.isCorrect() && !node.isWitness) {
-        var _ = node.process.node().whenReady().thenRun(() -> hasServed = true);
-      }
-    });
+    cluster.onStart(
+        node -> {
+          if (!node.release.isCorrect() && !node.isWitness) {
+            var _ = node.process.node().whenReady().thenRun(() -> hasServed = true);
+          }
+        });
   }
 
   Release present() {
@@ -94,9 +95,10 @@ final class Deployments {
     int version = stage.has(Stage.MIGRATING) ? 3 : stage.has(Stage.FEES) ? 2 : 1;
     BooleanSupplier isActive =
         () ->
-            onAll(it ->
-                it.members().versions().commands() == version
-                    && it.members().versions().level() == Versions.NEWEST_LEVEL);
+            onAll(
+                it ->
+                    it.members().versions().commands() == version
+                        && it.members().versions().level() == Versions.NEWEST_LEVEL);
     if (cluster.plan.finalizesByHand() && !isActive.getAsBoolean()) {
       cluster.story.tell("the operator finalizes", "version " + version);
       hands.insist(
@@ -106,11 +108,14 @@ final class Deployments {
     hands.await(
         "the end of the migrations, and their snapshots",
         () ->
-            onAll(its ->
-                its.statistics().migrations().stream()
-                    .allMatch(it ->
-                        it.finishedSlot() > 0
-                            && (it.rowsDone() == 0 || it.finishedSlot() <= its.snapshotSlot()))));
+            onAll(
+                its ->
+                    its.statistics().migrations().stream()
+                        .allMatch(
+                            it ->
+                                it.finishedSlot() > 0
+                                    && (it.rowsDone() == 0
+                                        || it.finishedSlot() <= its.snapshotSlot()))));
   }
 
   private boolean onAll(Predicate<NodeDetails> condition) {
@@ -215,9 +220,10 @@ final class Deployments {
     if (random.chance(0.4)) { // A member with a wrong state must deliver no rows as the leader.
       cluster.replicas().stream()
           .filter(it -> it.isUp() && it.process.driven().leaderToken() != 0)
-          .forEach(it -> {
-            var _ = it.process.node().transferLeadership(wave.get(0).nodeId());
-          });
+          .forEach(
+              it -> {
+                var _ = it.process.node().transferLeadership(wave.get(0).nodeId());
+              });
     }
     return hands.waitFor(CANARY_SECONDS, isRefused);
   }

@@ -90,9 +90,10 @@ final class Erasures {
       }
       boolean isGivenUp =
           answer.remainders().stream()
-              .anyMatch(it ->
-                  it.member().equals(node.nodeId())
-                      && it.code().equals(Erasure.Remainder.UNFINISHED));
+              .anyMatch(
+                  it ->
+                      it.member().equals(node.nodeId())
+                          && it.code().equals(Erasure.Remainder.UNFINISHED));
       boolean mayWait = node.isWitness && answer.erased().isEmpty();
       if (isGivenUp
           && !mayWait

@@ -304,6 +304,9 @@ final class MeteredShop implements Meter {
     @Override
     public void restore(InputStream in) throws IOException {
       super.restore(in);
+      if (position.slot() > 0) {
+        cluster.answers.onCatchUp();
+      }
       spendOnRows(store.sizes().stream().mapToLong(Store.Size::rows).sum());
       heap.onRestore();
       checkHeap();

@@ -137,11 +137,12 @@ final class NodeProcess implements ClientClock {
   }
 
   private void execute(Runnable task) {
-    driver.execute(() -> {
-      if (isAlive) {
-        task.run();
-      }
-    });
+    driver.execute(
+        () -> {
+          if (isAlive) {
+            task.run();
+          }
+        });
   }
 
   @Override

@@ -54,10 +54,11 @@ final class Remedies {
       cluster
           .warnings(code)
           .findFirst()
-          .ifPresent(it -> {
-            cluster.story.tell("the operator follows " + code, "");
-            remedy.accept(it.message());
-          });
+          .ifPresent(
+              it -> {
+                cluster.story.tell("the operator follows " + code, "");
+                remedy.accept(it.message());
+              });
     }
   }
 

@@ -60,8 +60,11 @@ final class Waits {
     long now = cluster.nanos();
     boolean hasJustCaughtUp =
         cluster.replicas().stream()
-            .anyMatch(it ->
-                cluster.leads(it) && it.isHealthySince(now) && !it.isHealthySince(now - PATIENCE));
+            .anyMatch(
+                it ->
+                    cluster.leads(it)
+                        && it.isHealthySince(now)
+                        && !it.isHealthySince(now - PATIENCE));
     // Nobody else can count the minute for a sole voter that restarts.
     boolean isSoleAndNew =
         leader.members().membership().voters().size() == 1

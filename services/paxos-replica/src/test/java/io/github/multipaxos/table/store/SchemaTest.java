@@ -296,8 +296,12 @@ class SchemaTest {
     assertThat(read.bids.keySet()).containsExactly(-1, 1).isUnmodifiable();
     assertThat(read.none).isUnmodifiable();
     assertThat(schema.type().detach(read)).isEqualTo(read);
-    assertThatThrownBy(() ->
-            sorted.state().row.set(new Ordered(read.tags, read.bids.descendingMap(), read.none)))
+    assertThatThrownBy(
+            () ->
+                sorted
+                    .state()
+                    .row
+                    .set(new Ordered(read.tags, read.bids.descendingMap(), read.none)))
         .hasMessageContaining("comparator");
   }
 }

@@ -155,12 +155,13 @@ class FailuresTest {
   void aSnapshotNoticesALostRow() throws IOException {
     try (Disk disk = new Disk(directory, 0, 64)) {
       disk.fill(10);
-      disk.trees.use(db -> {
-        try (var rows = db.rocks.newIterator()) {
-          rows.seekToLast();
-          db.rocks.delete(rows.key());
-        }
-      });
+      disk.trees.use(
+          db -> {
+            try (var rows = db.rocks.newIterator()) {
+              rows.seekToLast();
+              db.rocks.delete(rows.key());
+            }
+          });
       disk.fill(1);
       assertFails(disk, () -> bytesOf(disk.store.snapshot()), "not those that were put");
     }

@@ -201,16 +201,19 @@ final class ServiceProcess implements Answers {
     long began = System.nanoTime();
     var _ =
         send.get()
-            .handle((result, failure) -> {
-              long now = System.nanoTime();
-              synchronized (latencies) {
-                latencies.add(now - began);
-              }
-              if (failure != null) {
-                return done.completeExceptionally(failure);
-              }
-              return isOver.test(now) ? done.complete(true) : repeat(send, isOver, latencies, done);
-            });
+            .handle(
+                (result, failure) -> {
+                  long now = System.nanoTime();
+                  synchronized (latencies) {
+                    latencies.add(now - began);
+                  }
+                  if (failure != null) {
+                    return done.completeExceptionally(failure);
+                  }
+                  return isOver.test(now)
+                      ? done.complete(true)
+                      : repeat(send, isOver, latencies, done);
+                });
     return done;
   }
 }

@@ -424,12 +424,13 @@ class SeeTheDataTest {
     for (String text : List.of("key-1", "ann")) {
       assertThat(paxos(0, "log", "dump", data(), "--contains", text))
           .hasSize(2)
-          .allSatisfy(it ->
-              assertThat(it)
-                  .contains(
-                      "'status':'chosen'",
-                      "'command':{'$type':'paxos:once','key':'key-1','retentionMillis':60000,",
-                      "'command':{'$type':'Write','to':'ann','due':'1970-01-01T00:00:00Z'}"));
+          .allSatisfy(
+              it ->
+                  assertThat(it)
+                      .contains(
+                          "'status':'chosen'",
+                          "'command':{'$type':'paxos:once','key':'key-1','retentionMillis':60000,",
+                          "'command':{'$type':'Write','to':'ann','due':'1970-01-01T00:00:00Z'}"));
     }
     assertThat(paxos(0, "log", "dump", data(), "--contains", "paxos:sent"))
         .singleElement()

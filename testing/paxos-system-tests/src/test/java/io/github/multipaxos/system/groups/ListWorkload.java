@@ -108,18 +108,24 @@ final class ListWorkload implements AutoCloseable {
   void awaitProgress(String after, HostProcess... hosts) {
     long mark = mark();
     Wait.await("progress after " + after)
-        .watching(() ->
-            Stream.of(hosts).flatMap(this::clientsOf).filter(it -> it.lastServed > mark).count())
-        .failFast(() -> {
-          assertThat(errors).isEmpty();
-          assertThat(hosts).noneMatch(HostProcess::hasEnded);
-        })
-        .untilAsserted(() -> {
-          for (HostProcess host : hosts) {
-            List<Client> behind = clientsOf(host).filter(it -> it.lastServed <= mark).toList();
-            assertThat(behind).as("groups without progress on %s", host).isEmpty();
-          }
-        });
+        .watching(
+            () ->
+                Stream.of(hosts)
+                    .flatMap(this::clientsOf)
+                    .filter(it -> it.lastServed > mark)
+                    .count())
+        .failFast(
+            () -> {
+              assertThat(errors).isEmpty();
+              assertThat(hosts).noneMatch(HostProcess::hasEnded);
+            })
+        .untilAsserted(
+            () -> {
+              for (HostProcess host : hosts) {
+                List<Client> behind = clientsOf(host).filter(it -> it.lastServed <= mark).toList();
+                assertThat(behind).as("groups without progress on %s", host).isEmpty();
+              }
+            });
     System.out.printf(
         "progress after %s: at %d s, %d appends%n",
         after, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos), mark());

@@ -221,8 +221,10 @@ final class Release implements AutoCloseable {
   JSONObject status(int ordinal) {
     String token = "Bearer " + secret("kv-passwords", "status");
     return find(ordinal)
-        .map(it ->
-            Http.call("GET", it.url("https", "status", "/status"), "", 30, "Authorization", token))
+        .map(
+            it ->
+                Http.call(
+                    "GET", it.url("https", "status", "/status"), "", 30, "Authorization", token))
         .filter(Http.Answer::isOk)
         .map(it -> new JSONObject(it.body()))
         .orElseGet(JSONObject::new);

@@ -135,9 +135,10 @@ class ContextLoaderTest {
       member.whenReady().get();
 
       Wait.await("a check in the background")
-          .until(() ->
-              member.propose(new Row(1000)).get() > 0
-                  && THREADS.contains("paxos-client-callbacks"));
+          .until(
+              () ->
+                  member.propose(new Row(1000)).get() > 0
+                      && THREADS.contains("paxos-client-callbacks"));
     }
   }
 

@@ -119,9 +119,10 @@ final class DepotCluster implements AutoCloseable {
         boolean isReady = metrics.lines().anyMatch(it -> it.matches("paxos_ready\\b.* 1(\\.0)?"));
         return metrics
             .lines()
-            .filter(it ->
-                it.startsWith("paxos_migration_rows_done")
-                    || (!isReady && it.startsWith("paxos_slots_applied")))
+            .filter(
+                it ->
+                    it.startsWith("paxos_migration_rows_done")
+                        || (!isReady && it.startsWith("paxos_slots_applied")))
             .map(it -> "member " + id + " has " + it)
             .toList();
       } catch (IOException e) {
@@ -141,14 +142,15 @@ final class DepotCluster implements AutoCloseable {
 
     /** Asks all members in turn, because only the leader accepts a transfer. */
     void takeTheLead() {
-      await(() -> {
-        for (Member member : members) {
-          if (member.send("/transfer", String.valueOf(id)).getResponseCode() == 200) {
-            return true;
-          }
-        }
-        return false;
-      });
+      await(
+          () -> {
+            for (Member member : members) {
+              if (member.send("/transfer", String.valueOf(id)).getResponseCode() == 200) {
+                return true;
+              }
+            }
+            return false;
+          });
     }
 
     private HttpURLConnection send(String path, String arguments) throws IOException {

@@ -66,10 +66,11 @@ class FatalCallsIT {
       cluster.members.forEach(it -> it.settings.add(setting));
       cluster.restart();
       for (var member : cluster.members) {
-        await(() -> {
-          String status = member.status();
-          return status.contains("skipped:") && !status.contains("skip-commands");
-        });
+        await(
+            () -> {
+              String status = member.status();
+              return status.contains("skipped:") && !status.contains("skip-commands");
+            });
       }
 
       assertServesWithout(setting, cluster, fatal);

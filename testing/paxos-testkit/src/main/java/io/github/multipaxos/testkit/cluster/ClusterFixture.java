@@ -117,9 +117,10 @@ public abstract class ClusterFixture<T extends AutoCloseable> implements AutoClo
     founders = Members.of(IntStream.rangeClosed(1, size).mapToObj(this::memberOf).toList());
     IntStream.rangeClosed(1, size).forEach(this::start);
     for (int id : running.keySet()) {
-      await(() ->
-          Details.of(NodeHandle.of(node(id)).status()).health().isReady()
-              || NodeHandle.of(node(id)).status().role() == Role.STOPPED);
+      await(
+          () ->
+              Details.of(NodeHandle.of(node(id)).status()).health().isReady()
+                  || NodeHandle.of(node(id)).status().role() == Role.STOPPED);
     }
     if (clock != null) { // a leader transfers only to a member whose progress it knows
       clock.advance(CONFIG.heartbeat().multipliedBy(2));
@@ -245,23 +246,25 @@ public abstract class ClusterFixture<T extends AutoCloseable> implements AutoClo
   /** Waits until exactly one member leads, and returns it. */
   public final int leader() {
     int[] found = new int[1];
-    await(() -> {
-      List<Integer> leaders = running.keySet().stream().filter(this::leads).toList();
-      found[0] = leaders.size() == 1 ? leaders.get(0) : 0;
-      return found[0] != 0;
-    });
+    await(
+        () -> {
+          List<Integer> leaders = running.keySet().stream().filter(this::leads).toList();
+          found[0] = leaders.size() == 1 ? leaders.get(0) : 0;
+          return found[0] != 0;
+        });
     return found[0];
   }
 
   /** Returns when a member leads, whichever led before. */
   public final void elect(int target) {
-    await(() -> {
-      for (int id : running.keySet()) {
-        // Not awaited: on a leader that is cut off, the request lasts until its timeout.
-        var _ = node(id).transferLeadership(NodeId.of(target));
-      }
-      return leads(target);
-    });
+    await(
+        () -> {
+          for (int id : running.keySet()) {
+            // Not awaited: on a leader that is cut off, the request lasts until its timeout.
+            var _ = node(id).transferLeadership(NodeId.of(target));
+          }
+          return leads(target);
+        });
   }
 
   private boolean leads(int id) {

@@ -93,10 +93,11 @@ final class DirectRuns<C, R> {
   private Trace run(Layout layout) throws IOException {
     Image.EMPTY.writeTo(directory);
     Trace trace = new Trace(new ArrayList<>(), new ArrayList<>());
-    withClearedStore(instance -> {
-      apply(instance, layout, trace);
-      return null;
-    });
+    withClearedStore(
+        instance -> {
+          apply(instance, layout, trace);
+          return null;
+        });
     return trace;
   }
 

@@ -862,9 +862,10 @@ class SkippedCommandsTest {
     assertThat(list.get("skip-commands", CommandName::parseAll))
         .contains(List.of(new CommandName(7, 0xab), new CommandName(17, 0xab)));
     assertThatIllegalArgumentException()
-        .isThrownBy(() ->
-            PaxosNode.builder(new Text(), CODEC)
-                .settings(Settings.of(Map.of("PAXOS_SKIP_COMMANDS", "7-00ab"), "paxos")))
+        .isThrownBy(
+            () ->
+                PaxosNode.builder(new Text(), CODEC)
+                    .settings(Settings.of(Map.of("PAXOS_SKIP_COMMANDS", "7-00ab"), "paxos")))
         .withMessageContainingAll("PAXOS_SKIP_COMMANDS", "copy the value from the error");
   }
 

@@ -155,15 +155,16 @@ class ErasureFaultsTest {
     return cluster
         .node(id)
         .erase(ErasureOptions.defaults())
-        .thenApply(erasure -> {
-          for (NodeId member : erasure.erased()) {
-            for (String key : deleted) {
-              cluster
-                  .filesWith(key, member.value())
-                  .forEach(file -> broken.add(key + " in " + file + " of " + member));
-            }
-          }
-          return erasure;
-        });
+        .thenApply(
+            erasure -> {
+              for (NodeId member : erasure.erased()) {
+                for (String key : deleted) {
+                  cluster
+                      .filesWith(key, member.value())
+                      .forEach(file -> broken.add(key + " in " + file + " of " + member));
+                }
+              }
+              return erasure;
+            });
   }
 }

@@ -87,17 +87,18 @@ class AdmissionTest {
       offered++;
       shedAtOnce += operation.isCompletedExceptionally() ? 1 : 0;
       var _ =
-          operation.whenComplete((result, failure) -> {
-            if (failure == null) {
-              done++;
-              slowestNanos = Math.max(slowestNanos, cluster.driver().nanos() - began);
-            } else if (failure instanceof RejectedException it
-                && it.code().equals(ErrorCodes.OVERLOADED)) {
-              shed++;
-            } else {
-              other++;
-            }
-          });
+          operation.whenComplete(
+              (result, failure) -> {
+                if (failure == null) {
+                  done++;
+                  slowestNanos = Math.max(slowestNanos, cluster.driver().nanos() - began);
+                } else if (failure instanceof RejectedException it
+                    && it.code().equals(ErrorCodes.OVERLOADED)) {
+                  shed++;
+                } else {
+                  other++;
+                }
+              });
     }
 
     void assertAllDoneWithin(Duration limit) {

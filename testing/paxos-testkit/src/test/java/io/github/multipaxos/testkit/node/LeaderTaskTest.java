@@ -101,10 +101,11 @@ class LeaderTaskTest {
     BlockingQueue<Boolean> starts = new LinkedBlockingQueue<>();
     cluster
         .node(1)
-        .whileLeading(grant -> {
-          starts.add(mayReturn.isDone());
-          mayReturn.join();
-        });
+        .whileLeading(
+            grant -> {
+              starts.add(mayReturn.isDone());
+              mayReturn.join();
+            });
     register(1);
     starts.take();
     runs.take();
@@ -167,12 +168,13 @@ class LeaderTaskTest {
     AtomicInteger attempts = new AtomicInteger();
     cluster
         .node(1)
-        .whileLeading(grant -> {
-          if (attempts.incrementAndGet() == 1) {
-            throw new IllegalStateException("a bug");
-          }
-          runUntilInterrupted(1, grant, "");
-        });
+        .whileLeading(
+            grant -> {
+              if (attempts.incrementAndGet() == 1) {
+                throw new IllegalStateException("a bug");
+              }
+              runUntilInterrupted(1, grant, "");
+            });
 
     assertThat(runs.take().grant.token()).isEqualTo(kept.token());
     assertThat(returning).isEmpty();

@@ -399,13 +399,15 @@ class NameAgreementTest {
     assertThat(histories.values())
         .allSatisfy(it -> assertThat(it.applied).isEqualTo(newest.applied));
     assertThat(newest.applied).doesNotHaveDuplicates();
-    results.forEach((command, result) -> {
-      if (failureOf(result) instanceof RejectedException rejected) {
-        assertThat(newest.applied).doesNotContain(command);
-        assertThat(command < 0 || !rejected.code().equals(ErrorCodes.UNREADABLE_COMMAND)).isTrue();
-      } else if (result.isDone() && !result.isCompletedExceptionally()) {
-        assertThat(newest.applied).contains(command);
-      }
-    });
+    results.forEach(
+        (command, result) -> {
+          if (failureOf(result) instanceof RejectedException rejected) {
+            assertThat(newest.applied).doesNotContain(command);
+            assertThat(command < 0 || !rejected.code().equals(ErrorCodes.UNREADABLE_COMMAND))
+                .isTrue();
+          } else if (result.isDone() && !result.isCompletedExceptionally()) {
+            assertThat(newest.applied).contains(command);
+          }
+        });
   }
 }

@@ -151,8 +151,9 @@ class PacingTest {
     List<Event> paces = new ArrayList<>();
     cluster
         .process(1)
-        .observe((core, events, effects) ->
-            events.stream().filter(Event.Pace.class::isInstance).forEach(paces::add));
+        .observe(
+            (core, events, effects) ->
+                events.stream().filter(Event.Pace.class::isInstance).forEach(paces::add));
     members.write(2, SATURATING);
 
     members.pass(20);

@@ -123,8 +123,10 @@ interface Runner extends Waiter, AutoCloseable {
     @Override
     public Optional<DrivenNode> place(PaxosNode.Builder<?, ?> builder, NodeId id) {
       clock.attach(builder);
-      host.ifPresent(it ->
-          NodeBuilder.of(builder).placeIn(it.tenancy("n" + id, new Guest<PaxosNode<?, ?>>() {})));
+      host.ifPresent(
+          it ->
+              NodeBuilder.of(builder)
+                  .placeIn(it.tenancy("n" + id, new Guest<PaxosNode<?, ?>>() {})));
       return Optional.empty();
     }
 

@@ -122,12 +122,13 @@ class SharedThreadsTest {
       var _ =
           group
               .propose("x", Duration.ofMillis(20))
-              .whenComplete((result, failure) -> {
-                runs.complete(!Thread.currentThread().equals(test));
-                if (runs.join()) {
-                  gate.pass();
-                }
-              });
+              .whenComplete(
+                  (result, failure) -> {
+                    runs.complete(!Thread.currentThread().equals(test));
+                    if (runs.join()) {
+                      gate.pass();
+                    }
+                  });
     } while (!isOnNode.join());
   }
 
@@ -148,10 +149,11 @@ class SharedThreadsTest {
       var unusedResult =
           groups
               .get(i + 3)
-              .read(machine -> {
-                querying.pass();
-                return 0;
-              });
+              .read(
+                  machine -> {
+                    querying.pass();
+                    return 0;
+                  });
     }
     group().listener(event -> listening.pass()).start();
     hangInCallbackOfFailure(withoutQuorum(), gate());
@@ -174,16 +176,17 @@ class SharedThreadsTest {
       Journal journal = group.machine();
       List<Stint> own = new CopyOnWriteArrayList<>();
       stints.put(journal, own);
-      journal.beforeEach(command -> {
-        own.add(
-            latest.compute(
-                Thread.currentThread(),
-                (thread, last) ->
-                    last != null && last.of().equals(journal)
-                        ? last
-                        : new Stint(journal, new Object())));
-        LockSupport.parkNanos(1_000_000);
-      });
+      journal.beforeEach(
+          command -> {
+            own.add(
+                latest.compute(
+                    Thread.currentThread(),
+                    (thread, last) ->
+                        last != null && last.of().equals(journal)
+                            ? last
+                            : new Stint(journal, new Object())));
+            LockSupport.parkNanos(1_000_000);
+          });
     }
 
     Waiter.POLLING.await(
@@ -204,9 +207,10 @@ class SharedThreadsTest {
     List<Journal.Entry> slow =
         journal.entries().stream().filter(it -> it.command().equals("slow")).toList();
     return IntStream.range(1, slow.size())
-        .anyMatch(i ->
-            slow.get(i).at().slot() == slow.get(i - 1).at().slot()
-                && !stints.get(i).equals(stints.get(i - 1)));
+        .anyMatch(
+            i ->
+                slow.get(i).at().slot() == slow.get(i - 1).at().slot()
+                    && !stints.get(i).equals(stints.get(i - 1)));
   }
 
   @Test
@@ -233,9 +237,10 @@ class SharedThreadsTest {
     TestMember<Journal> broken = started(group());
     broken
         .machine()
-        .beforeEach(command -> {
-          throw new IllegalStateException("a bug");
-        });
+        .beforeEach(
+            command -> {
+              throw new IllegalStateException("a bug");
+            });
 
     var _ = broken.propose("x");
 
@@ -254,10 +259,11 @@ class SharedThreadsTest {
     Observations<OperationResult> results = new Observations<>();
     group
         .machine()
-        .beforeEach(command -> {
-          assertThatIllegalStateException().isThrownBy(never::join);
-          results.add(OperationResult.of(other.propose("inside")));
-        });
+        .beforeEach(
+            command -> {
+              assertThatIllegalStateException().isThrownBy(never::join);
+              results.add(OperationResult.of(other.propose("inside")));
+            });
 
     assertThat(OperationResult.of(group.propose("x")).isDone()).isTrue();
 
@@ -272,9 +278,10 @@ class SharedThreadsTest {
     TestMember<Journal> group = started(hosted(THREADS.quick(1), 1, isApart));
     group
         .machine()
-        .beforeEach(command -> {
-          throw new OutOfMemoryError("Java heap space");
-        });
+        .beforeEach(
+            command -> {
+              throw new OutOfMemoryError("Java heap space");
+            });
 
     var _ = group.propose("x");
 
@@ -289,20 +296,21 @@ class SharedThreadsTest {
     CompletableFuture<LocalNode> node = new CompletableFuture<>();
     TestMember<Journal> emptied =
         group()
-            .transport(plain ->
-                new ForwardingTransport(plain) {
-                  @Override
-                  public Handshake handshake(Identity self, String address, PeerMemory peers) {
-                    Handshake handshake = super.handshake(self, address, peers);
-                    node.complete(LocalNode.of(handshake));
-                    return handshake;
-                  }
+            .transport(
+                plain ->
+                    new ForwardingTransport(plain) {
+                      @Override
+                      public Handshake handshake(Identity self, String address, PeerMemory peers) {
+                        Handshake handshake = super.handshake(self, address, peers);
+                        node.complete(LocalNode.of(handshake));
+                        return handshake;
+                      }
 
-                  @Override
-                  public Duration redialTime() {
-                    return Duration.ofHours(1);
-                  }
-                });
+                      @Override
+                      public Duration redialTime() {
+                        return Duration.ofHours(1);
+                      }
+                    });
     emptied.start();
 
     node.join().mistaken(NodeId.of(4), 901, new TreeSet<>(), new VoterDirectories(new TreeMap<>()));

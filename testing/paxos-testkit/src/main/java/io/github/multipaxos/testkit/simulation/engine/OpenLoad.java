@@ -59,14 +59,15 @@ public final class OpenLoad {
     tally.onSent();
     var _ =
         call.apply(timeout)
-            .whenComplete((result, thrown) -> {
-              open--;
-              if (thrown == null) {
-                tally.onSuccess(began, driver.nanos());
-              } else {
-                tally.onFailure(thrown);
-              }
-            });
+            .whenComplete(
+                (result, thrown) -> {
+                  open--;
+                  if (thrown == null) {
+                    tally.onSuccess(began, driver.nanos());
+                  } else {
+                    tally.onFailure(thrown);
+                  }
+                });
   }
 
   /** Returns how many calls have not ended. */

@@ -76,11 +76,12 @@ final class Changes {
   /** Adds a node of {@code other}, or lets it replace all voters. */
   void addStranger(Cluster cluster, Cluster other) {
     site.any(it -> it.runsFor(other) && it.id().value() > cluster.configuration().lastId())
-        .ifPresent(stranger -> {
-          site.count("fault member of the other cluster added");
-          Set<NodeId> leaving = site.random().chance(0.3) ? voters(cluster) : Set.of();
-          request(cluster, List.of(stranger.self()), leaving);
-        });
+        .ifPresent(
+            stranger -> {
+              site.count("fault member of the other cluster added");
+              Set<NodeId> leaving = site.random().chance(0.3) ? voters(cluster) : Set.of();
+              request(cluster, List.of(stranger.self()), leaving);
+            });
   }
 
   /** Starts a node with the member list of {@code other}, and adds it to {@code cluster}. */
@@ -153,14 +154,15 @@ final class Changes {
       Cluster cluster, String what, Function<ClusterConfiguration, WantedMembers> change) {
     site.any(it -> it.runsFor(cluster) && cluster.countsOn(it.id(), it.directory()))
         .flatMap(Machine::process)
-        .ifPresent(process -> {
-          site.tell(process + " of " + cluster + " is asked to " + what);
-          try {
-            var _ = process.changeMembers(change).thenAccept(it -> onComplete(cluster, it));
-          } catch (IllegalArgumentException e) {
-            site.tell("that is invalid: " + e.getMessage());
-          }
-        });
+        .ifPresent(
+            process -> {
+              site.tell(process + " of " + cluster + " is asked to " + what);
+              try {
+                var _ = process.changeMembers(change).thenAccept(it -> onComplete(cluster, it));
+              } catch (IllegalArgumentException e) {
+                site.tell("that is invalid: " + e.getMessage());
+              }
+            });
   }
 
   /** Switches most former members off. The others keep running, and can be met by strangers. */

@@ -42,17 +42,20 @@ final class Clients {
     CompletableFuture<Ledger.State> answer =
         isWrite ? process.get().write(site.random().nextLong()) : process.get().read();
     var _ =
-        answer.thenAccept(state -> {
-          answered++;
-          machine.onActed(isWrite ? "acknowledges a write" : "answers a linearizable read");
-          if (canTellLeaders(directory) && state.commands() < before + (isWrite ? 1 : 0)) {
-            site.fail(
-                "I11",
-                machine + " answers " + state + " after " + before + " acknowledged commands");
-          }
-          directory.owner().ifPresent(it -> acknowledged.merge(it, state.commands(), Math::max));
-          then.run();
-        });
+        answer.thenAccept(
+            state -> {
+              answered++;
+              machine.onActed(isWrite ? "acknowledges a write" : "answers a linearizable read");
+              if (canTellLeaders(directory) && state.commands() < before + (isWrite ? 1 : 0)) {
+                site.fail(
+                    "I11",
+                    machine + " answers " + state + " after " + before + " acknowledged commands");
+              }
+              directory
+                  .owner()
+                  .ifPresent(it -> acknowledged.merge(it, state.commands(), Math::max));
+              then.run();
+            });
   }
 
   /** Returns whether the node can tell its leader from that of another cluster (rule N12). */

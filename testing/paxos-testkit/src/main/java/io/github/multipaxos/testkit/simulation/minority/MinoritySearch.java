@@ -152,8 +152,9 @@ public final class MinoritySearch {
     verdict.count("operator " + action);
     verdict.tell("the operator " + action);
     var _ =
-        outcome.whenComplete((result, error) ->
-            verdict.tell("the operator " + action + ": " + (error == null ? "done" : error)));
+        outcome.whenComplete(
+            (result, error) ->
+                verdict.tell("the operator " + action + ": " + (error == null ? "done" : error)));
   }
 
   private Report report(Writers writers, Duration faulty) {

@@ -79,16 +79,17 @@ final class Writers {
     long command = firstCommand + requested++;
     var _ =
         node.propose(command, TIMEOUT)
-            .whenComplete((place, error) -> {
-              if (error == null) {
-                answered++;
-                cluster.ledger().onAnswered(command, place.intValue());
-                onAnswer.run();
-              } else {
-                onFailed(command, error);
-                onError.accept(error);
-              }
-            });
+            .whenComplete(
+                (place, error) -> {
+                  if (error == null) {
+                    answered++;
+                    cluster.ledger().onAnswered(command, place.intValue());
+                    onAnswer.run();
+                  } else {
+                    onFailed(command, error);
+                    onError.accept(error);
+                  }
+                });
   }
 
   private void onFailed(long command, Throwable error) {

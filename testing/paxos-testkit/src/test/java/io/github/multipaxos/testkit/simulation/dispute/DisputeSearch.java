@@ -162,13 +162,14 @@ public final class DisputeSearch {
     var answer =
         isCommand ? cluster.node(id).propose("next") : cluster.read(id, Consistency.LINEARIZABLE);
     var _ =
-        answer.thenAccept(count -> {
-          acknowledged += isCommand ? 1 : 0;
-          require(count > before, "I11: node " + id + " lacks acknowledged commands");
-          require(
-              !isAfterNote || (isRemedied && count < CanaryCluster.ERROR),
-              "I37: node " + id + " has answered from a disputed state");
-        });
+        answer.thenAccept(
+            count -> {
+              acknowledged += isCommand ? 1 : 0;
+              require(count > before, "I11: node " + id + " lacks acknowledged commands");
+              require(
+                  !isAfterNote || (isRemedied && count < CanaryCluster.ERROR),
+                  "I37: node " + id + " has answered from a disputed state");
+            });
   }
 
   private void require(boolean holds, String otherwise) {

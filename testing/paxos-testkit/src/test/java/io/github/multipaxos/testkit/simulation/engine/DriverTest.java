@@ -225,11 +225,12 @@ class DriverTest {
     story.clear();
     PaxosNode<Long, Long> node = cluster.node(2);
     var _ =
-        node.whileLeading(grant -> {
-          story.add("wrote " + node.propose(7L).join());
-          grant.lost().join();
-          story.add("lost");
-        });
+        node.whileLeading(
+            grant -> {
+              story.add("wrote " + node.propose(7L).join());
+              grant.lost().join();
+              story.add("lost");
+            });
     driver.settle();
     assertThat(story).containsExactly("wrote 7");
 

@@ -56,11 +56,14 @@ final class Mishaps {
       random
           .pick(cluster.machines())
           .process()
-          .ifPresent(process -> {
-            for (int i = random.pick(List.of(1, 1, 1, 4)); i > 0; i--) { // a slot has many commands
-              var _ = random.chance(0.01) ? process.read() : process.write();
-            }
-          });
+          .ifPresent(
+              process -> {
+                for (int i = random.pick(List.of(1, 1, 1, 4));
+                    i > 0;
+                    i--) { // a slot has many commands
+                  var _ = random.chance(0.01) ? process.read() : process.write();
+                }
+              });
       site.timeline().after(random.tailed(0, meanPauseNanos), () -> ask(meanPauseNanos));
     }
   }
@@ -165,9 +168,10 @@ final class Mishaps {
   private void snapshot(Machine machine) {
     machine
         .process()
-        .ifPresent(process -> {
-          var _ = process.node().snapshot();
-        });
+        .ifPresent(
+            process -> {
+              var _ = process.node().snapshot();
+            });
   }
 
   private void damage(Machine machine) {

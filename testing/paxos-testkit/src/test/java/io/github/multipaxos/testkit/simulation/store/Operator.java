@@ -63,9 +63,10 @@ final class Operator {
     int commands = machine.cluster().history().acknowledged();
     machine
         .process()
-        .ifPresent(process -> {
-          var _ = process.node().backup().thenAccept(stream -> save(machine, stream, commands));
-        });
+        .ifPresent(
+            process -> {
+              var _ = process.node().backup().thenAccept(stream -> save(machine, stream, commands));
+            });
   }
 
   private void save(Machine machine, InputStream stream, int commands) {
