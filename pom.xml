@@ -103,7 +103,7 @@
     <rhino.version>1.9.3</rhino.version>
     <mermaid.version>11.15.0</mermaid.version>
 
-    <google-java-format.version>1.37.0</google-java-format.version>
+    <google-java-format.version>1.36.1</google-java-format.version>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <checkstyle.version>14.6.0</checkstyle.version>
@@ -1015,7 +1015,7 @@
                       <findAllDuplicates>true</findAllDuplicates>
                     </banDuplicateClasses>
                     <!-- What users run must not ask for a newer Java than we promise. -->
-                    <enforceBytecodeVersion implementation="org.apache.maven.enforcer.rules.dependency.EnforceBytecodeVersion">
+                    <enforceBytecodeVersion>
                       <maxJdkVersion>${maven.compiler.release}</maxJdkVersion>
                       <ignoredScopes>
                         <scope>test</scope>
