@@ -112,46 +112,43 @@ class RandomStatesTest {
 
   @SuppressWarnings("unchecked") // every collection here has integers
   private static Object around(Object inner, Random random) {
-    switch (inner) {
-      case List<?> _ -> {
-        return oneOf(
-            (List<Integer>) inner,
-            random,
-            List.of(
-                Collections::unmodifiableList,
-                Collections::synchronizedList,
-                it -> Collections.checkedList(it, Integer.class),
-                it -> it.subList(0, it.size() / 2),
-                List::copyOf,
-                ArrayList::new));
-      }
-      case Set<?> _ -> {
-        return oneOf(
-            (Set<Integer>) inner,
-            random,
-            List.of(Collections::unmodifiableSet, Collections::synchronizedSet, Set::copyOf));
-      }
-      case Queue<?> _ -> {
-        return oneOf(
-            (Queue<Integer>) inner,
-            random,
-            List.of(
-                it -> Collections.checkedQueue(it, Integer.class),
-                it -> it instanceof Deque<Integer> deque ? Collections.asLifoQueue(deque) : it));
-      }
-      case null, default -> {
-        return oneOf(
-            (Map<Integer, Integer>) inner,
-            random,
-            List.of(
-                Collections::unmodifiableMap,
-                Collections::synchronizedMap,
-                it -> Collections.checkedMap(it, Integer.class, Integer.class),
-                it -> it instanceof TreeMap<Integer, Integer> sorted ? sorted.descendingMap() : it,
-                Map::keySet,
-                Map::copyOf));
-      }
-    }
+    return switch (inner) {
+      case List<?> _ ->
+          oneOf(
+              (List<Integer>) inner,
+              random,
+              List.of(
+                  Collections::unmodifiableList,
+                  Collections::synchronizedList,
+                  it -> Collections.checkedList(it, Integer.class),
+                  it -> it.subList(0, it.size() / 2),
+                  List::copyOf,
+                  ArrayList::new));
+      case Set<?> _ ->
+          oneOf(
+              (Set<Integer>) inner,
+              random,
+              List.of(Collections::unmodifiableSet, Collections::synchronizedSet, Set::copyOf));
+      case Queue<?> _ ->
+          oneOf(
+              (Queue<Integer>) inner,
+              random,
+              List.of(
+                  it -> Collections.checkedQueue(it, Integer.class),
+                  it -> it instanceof Deque<Integer> deque ? Collections.asLifoQueue(deque) : it));
+      case null, default ->
+          oneOf(
+              (Map<Integer, Integer>) inner,
+              random,
+              List.of(
+                  Collections::unmodifiableMap,
+                  Collections::synchronizedMap,
+                  it -> Collections.checkedMap(it, Integer.class, Integer.class),
+                  it ->
+                      it instanceof TreeMap<Integer, Integer> sorted ? sorted.descendingMap() : it,
+                  Map::keySet,
+                  Map::copyOf));
+    };
   }
 
   private static <T> Object oneOf(T inner, Random random, List<Function<T, Object>> ways) {

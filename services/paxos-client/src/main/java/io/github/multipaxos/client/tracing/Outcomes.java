@@ -18,23 +18,13 @@ final class Outcomes {
   private final Set<String> refusals = new HashSet<>(); // guarded by this
 
   static String outcomeOf(@Nullable Throwable failure) {
-    switch (failure) {
-      case RefusedException _ -> {
-        return "refused";
-      }
-      case RejectedException _ -> {
-        return "rejected";
-      }
-      case OutcomeUnknownException _ -> {
-        return "unknown";
-      }
-      case null -> {
-        return "success";
-      }
-      default -> {
-        return failure instanceof CancellationException ? "cancelled" : "failed";
-      }
-    }
+    return switch (failure) {
+      case RefusedException _ -> "refused";
+      case RejectedException _ -> "rejected";
+      case OutcomeUnknownException _ -> "unknown";
+      case null -> "success";
+      default -> failure instanceof CancellationException ? "cancelled" : "failed";
+    };
   }
 
   String codeOf(@Nullable Throwable failure) {

@@ -81,20 +81,12 @@ record Declared(
   }
 
   static Class<?> erased(Type type) {
-    switch (type) {
-      case ParameterizedType generic -> {
-        return (Class<?>) generic.getRawType();
-      }
-      case GenericArrayType array -> {
-        return erased(array.getGenericComponentType()).arrayType();
-      }
-      case WildcardType wildcard -> {
-        return erased(wildcard.getUpperBounds()[0]);
-      }
-      default -> {
-        return type instanceof TypeVariable<?> it ? erased(it.getBounds()[0]) : (Class<?>) type;
-      }
-    }
+    return switch (type) {
+      case ParameterizedType generic -> (Class<?>) generic.getRawType();
+      case GenericArrayType array -> erased(array.getGenericComponentType()).arrayType();
+      case WildcardType wildcard -> erased(wildcard.getUpperBounds()[0]);
+      default -> type instanceof TypeVariable<?> it ? erased(it.getBounds()[0]) : (Class<?>) type;
+    };
   }
 
   Declared nullable() {

@@ -137,23 +137,13 @@ final class JsonPath {
   }
 
   private static String kindOf(@Nullable Object tree) {
-    switch (tree) {
-      case Map<?, ?> _ -> {
-        return "an object";
-      }
-      case List<?> _ -> {
-        return "an array";
-      }
-      case Number _ -> {
-        return "a number";
-      }
-      case null -> {
-        return "null";
-      }
-      default -> {
-        return tree instanceof Boolean ? "a boolean" : "a string";
-      }
-    }
+    return switch (tree) {
+      case Map<?, ?> _ -> "an object";
+      case List<?> _ -> "an array";
+      case Number _ -> "a number";
+      case null -> "null";
+      default -> tree instanceof Boolean ? "a boolean" : "a string";
+    };
   }
 
   @Override

@@ -148,28 +148,14 @@ final class StateWalk implements StoredType.Parts {
   }
 
   private static long bytes(Object value) {
-    switch (value) {
-      case String text -> {
-        return text.length();
-      }
-      case Bytes bytes -> {
-        return bytes.size();
-      }
-      case byte[] bytes -> {
-        return bytes.length;
-      }
-      case Timers<?> timers -> {
-        return (long) timers.size() * ENTRY_BYTES;
-      }
-      case BitSet bits -> {
-        return bits.length() / Byte.SIZE;
-      }
-      case BigInteger number -> {
-        return number.bitLength() / Byte.SIZE;
-      }
-      default -> {
-        return value.getClass().isArray() ? (long) Array.getLength(value) * Long.BYTES : 0;
-      }
-    }
+    return switch (value) {
+      case String text -> text.length();
+      case Bytes bytes -> bytes.size();
+      case byte[] bytes -> bytes.length;
+      case Timers<?> timers -> (long) timers.size() * ENTRY_BYTES;
+      case BitSet bits -> bits.length() / Byte.SIZE;
+      case BigInteger number -> number.bitLength() / Byte.SIZE;
+      default -> value.getClass().isArray() ? (long) Array.getLength(value) * Long.BYTES : 0;
+    };
   }
 }

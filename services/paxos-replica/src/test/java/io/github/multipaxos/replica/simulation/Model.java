@@ -77,21 +77,13 @@ final class Model {
 
   /** Returns the answer to a query that has seen a slot. */
   Object answer(Object query, long slot) {
-    switch (query) {
-      case Requests.Show it -> {
-        return statementOf(it.name(), slot);
-      }
-      case Requests.InRegion it -> {
-        return inRegion(it.letter(), slot);
-      }
-      case Requests.Survey _ -> {
-        return draftBytes.floorEntry(slot).getValue();
-      }
-      case Requests.ShowTerms _, Requests.Retyped.ShowTerms _ -> {
-        return new Requests.Terms(7);
-      }
+    return switch (query) {
+      case Requests.Show it -> statementOf(it.name(), slot);
+      case Requests.InRegion it -> inRegion(it.letter(), slot);
+      case Requests.Survey _ -> draftBytes.floorEntry(slot).getValue();
+      case Requests.ShowTerms _, Requests.Retyped.ShowTerms _ -> new Requests.Terms(7);
       default -> throw new IllegalArgumentException("the model lacks the query " + query);
-    }
+    };
   }
 
   private List<String> inRegion(String letter, long slot) {
