@@ -159,29 +159,23 @@ final class RowRoutes {
         failure instanceof CompletionException
             ? Objects.requireNonNullElse(failure.getCause(), failure)
             : failure;
-    switch (cause) {
+    return switch (cause) {
       case RejectedException rejected -> {
         // The message of a member that has stopped quotes the exception of the application.
         String why =
             audience == Audience.OPERATOR
                 ? cause.getMessage()
                 : "this member cannot read now (" + rejected.code() + ")";
-        return text(503, why + ". 'paxos status' shows the state of this member");
+        yield text(503, why + ". 'paxos status' shows the state of this member");
       }
-      case StartingRoutes.TooEarly _ -> {
-        return text(503, StartingRoutes.TOO_EARLY);
-      }
-      case IllegalArgumentException _ -> {
-        return text(400, String.valueOf(cause.getMessage()));
-      }
-      case IllegalStateException _ -> {
-        return text(409, String.valueOf(cause.getMessage()));
-      }
+      case StartingRoutes.TooEarly _ -> text(503, StartingRoutes.TOO_EARLY);
+      case IllegalArgumentException _ -> text(400, String.valueOf(cause.getMessage()));
+      case IllegalStateException _ -> text(409, String.valueOf(cause.getMessage()));
       default -> {
-        return text(
+        yield text(
             500, "the read has failed with " + cause.getClass().getName() + "; ask another member");
       }
-    }
+    };
   }
 
   private static HttpAnswer text(int code, String sentence) {

@@ -185,24 +185,25 @@ class ExitCodeIT {
       if (SCRIPT == Script.FAIL || SCRIPT == Script.FAIL_AND_BLOCK) {
         fail(context.getBean(PaxosNode.class));
       }
-      if (SCRIPT == Script.FAIL_AFTER_MAIN) {
-        PaxosHost host = context.getBean(PaxosHost.class);
-        host.whenReady().join();
-        fail(context.getBean(PaxosNode.class));
-        host.awaitStop();
-        Thread.sleep(500); // lets the starter see that the host still runs
-        var _ =
-            host.groups()
-                .get("coordination")
-                .read(
-                    Consistency.LOCAL,
-                    () -> {
-                      throw new OutOfMemoryError("of a test");
-                    });
-      } else if (SCRIPT == Script.FAIL_AND_BLOCK) {
-        new CountDownLatch(1).await();
-      } else if (SCRIPT == Script.CLOSE) {
-        context.close();
+      switch (SCRIPT) {
+        case FAIL_AFTER_MAIN -> {
+          PaxosHost host = context.getBean(PaxosHost.class);
+          host.whenReady().join();
+          fail(context.getBean(PaxosNode.class));
+          host.awaitStop();
+          Thread.sleep(500); // lets the starter see that the host still runs
+          var _ =
+              host.groups()
+                  .get("coordination")
+                  .read(
+                      Consistency.LOCAL,
+                      () -> {
+                        throw new OutOfMemoryError("of a test");
+                      });
+        }
+        case FAIL_AND_BLOCK -> new CountDownLatch(1).await();
+        case CLOSE -> context.close();
+        default -> {}
       }
       if (List.of(arguments).contains("--then-exit")) {
         System.exit(42);

@@ -31,22 +31,16 @@ public final class RocksMachine implements StateMachine<Command, Long> {
 
   @Override
   public Long apply(Command command, Moment at) {
-    switch (command) {
+    return switch (command) {
       case Command.Add add -> {
         long sum = count(add.counter()) + add.amount();
         set(COUNTER + add.counter(), bytesOf(sum));
-        return sum;
+        yield sum;
       }
-      case Command.Put put -> {
-        return set(VALUE + put.key(), put.value());
-      }
-      case Command.Delete delete -> {
-        return set(VALUE + delete.key(), null);
-      }
-      default -> {
-        return generate((Command.Generate) command);
-      }
-    }
+      case Command.Put put -> set(VALUE + put.key(), put.value());
+      case Command.Delete delete -> set(VALUE + delete.key(), null);
+      default -> generate((Command.Generate) command);
+    };
   }
 
   /** Returns a counter, which starts at 0. Call it in a query. */

@@ -127,19 +127,12 @@ final class LockData implements Decoder {
   }
 
   private static Object plain(Object value) {
-    switch (value) {
-      case Message message -> {
-        return fieldsOf(message);
-      }
-      case List<?> list -> {
-        return list.stream().map(LockData::plain).toList();
-      }
-      case ByteString bytes -> { // most values of entries are texts
-        return bytes.isValidUtf8() ? bytes.toString(UTF_8) : CborView.formOf(bytes.toByteArray());
-      }
-      case null, default -> {
-        return CborView.formOf(value);
-      }
-    }
+    return switch (value) {
+      case Message message -> fieldsOf(message);
+      case List<?> list -> list.stream().map(LockData::plain).toList();
+      case ByteString bytes -> // most values of entries are texts
+          bytes.isValidUtf8() ? bytes.toString(UTF_8) : CborView.formOf(bytes.toByteArray());
+      case null, default -> CborView.formOf(value);
+    };
   }
 }

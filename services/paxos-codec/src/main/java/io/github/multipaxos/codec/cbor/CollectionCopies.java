@@ -81,15 +81,15 @@ final class CollectionCopies {
     if (whole != null) {
       return whole;
     }
-    Collection<Object> copy;
-    switch (values) {
-      case SortedSet<?> set -> copy = new TreeSet<>((Comparator<Object>) set.comparator());
-      case PriorityQueue<?> queue ->
-          copy = new PriorityQueue<>((Comparator<Object>) queue.comparator());
-      case Set<?> _ -> copy = new LinkedHashSet<>();
-      default ->
-          copy = values instanceof Queue ? new LinkedList<>() : new ArrayList<>(elements.length);
-    }
+    Collection<Object> copy =
+        switch (values) {
+          case SortedSet<?> set -> new TreeSet<>((Comparator<Object>) set.comparator());
+          case PriorityQueue<?> queue ->
+              new PriorityQueue<>((Comparator<Object>) queue.comparator());
+          case Set<?> _ -> new LinkedHashSet<>();
+          default ->
+              values instanceof Queue ? new LinkedList<>() : new ArrayList<>(elements.length);
+        };
     return ofClass(values, copy, it -> Collections.addAll(it, elements));
   }
 

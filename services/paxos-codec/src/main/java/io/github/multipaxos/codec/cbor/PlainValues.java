@@ -261,39 +261,22 @@ final class PlainValues {
   }
 
   static Object plain(Object scalar) {
-    switch (scalar) {
-      case Boolean _ -> {
-        return scalar;
-      }
-      case Double _, Float _ -> {
-        return Double.isFinite(((Number) scalar).doubleValue()) ? scalar : marked("$float", scalar);
-      }
-      case BigDecimal _ -> {
-        return marked("$decimal", scalar);
-      }
-      case BigInteger _ -> {
-        return marked("$integer", scalar);
-      }
+    return switch (scalar) {
+      case Boolean _ -> scalar;
+      case Double _, Float _ ->
+          Double.isFinite(((Number) scalar).doubleValue()) ? scalar : marked("$float", scalar);
+      case BigDecimal _ -> marked("$decimal", scalar);
+      case BigInteger _ -> marked("$integer", scalar);
       case Number number -> {
         long whole = number.longValue();
-        return whole >= -MAX_EXACT && whole <= MAX_EXACT ? whole : marked("$integer", whole);
+        yield whole >= -MAX_EXACT && whole <= MAX_EXACT ? whole : marked("$integer", whole);
       }
-      case byte[] bytes -> {
-        return marked("$bytes", HexFormat.of().formatHex(bytes));
-      }
-      case Bytes bytes -> {
-        return plain(bytes.toArray());
-      }
-      case BitSet bits -> {
-        return plain(bits.toByteArray());
-      }
-      case Date date -> {
-        return date.toInstant().toString();
-      }
-      default -> {
-        return scalar instanceof Locale locale ? locale.toLanguageTag() : scalar.toString();
-      }
-    }
+      case byte[] bytes -> marked("$bytes", HexFormat.of().formatHex(bytes));
+      case Bytes bytes -> plain(bytes.toArray());
+      case BitSet bits -> plain(bits.toByteArray());
+      case Date date -> date.toInstant().toString();
+      default -> scalar instanceof Locale locale ? locale.toLanguageTag() : scalar.toString();
+    };
   }
 
   /**

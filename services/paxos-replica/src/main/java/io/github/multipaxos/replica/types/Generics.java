@@ -64,23 +64,20 @@ public final class Generics {
   }
 
   private static Type resolve(Type type, Map<Type, Type> known) {
-    switch (type) {
-      case ParameterizedType generic -> {
-        return new Generic(
-            generic.getRawType(),
-            Arrays.stream(generic.getActualTypeArguments()).map(it -> resolve(it, known)).toList());
-      }
-      case WildcardType wildcard when wildcard.getLowerBounds().length == 0 -> {
-        return resolve(wildcard.getUpperBounds()[0], known); // Kotlin writes them for List<out T>
-      }
+    return switch (type) {
+      case ParameterizedType generic ->
+          new Generic(
+              generic.getRawType(),
+              Arrays.stream(generic.getActualTypeArguments())
+                  .map(it -> resolve(it, known))
+                  .toList());
+      case WildcardType wildcard when wildcard.getLowerBounds().length == 0 ->
+          resolve(wildcard.getUpperBounds()[0], known); // Kotlin writes them for List<out T>
       case GenericArrayType array
-          when resolve(array.getGenericComponentType(), known) instanceof Class<?> element -> {
-        return Array.newInstance(element, 0).getClass();
-      }
-      default -> {
-        return known.getOrDefault(type, type);
-      }
-    }
+          when resolve(array.getGenericComponentType(), known) instanceof Class<?> element ->
+          Array.newInstance(element, 0).getClass();
+      default -> known.getOrDefault(type, type);
+    };
   }
 
   static boolean isOpen(Type type) {

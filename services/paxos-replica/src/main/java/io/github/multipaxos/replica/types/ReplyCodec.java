@@ -33,20 +33,16 @@ public final class ReplyCodec implements BoundedCodec<Object> {
 
   @Override
   public byte[] encode(Object reply) {
-    switch (reply) {
+    return switch (reply) {
       case RefusedException refusal -> {
         String text = refusal.code() + " " + Objects.requireNonNullElse(refusal.getMessage(), "");
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(1 + bytes.length).put(REFUSAL).put(bytes).array();
+        yield ByteBuffer.allocate(1 + bytes.length).put(REFUSAL).put(bytes).array();
       }
-      case ApplyFailure failure -> {
-        return encode(failure.asRefusal());
-      }
+      case ApplyFailure failure -> encode(failure.asRefusal());
       case UncopiedResult uncopied -> throw uncopied.cause();
-      case null, default -> {
-        return results.encode(reply);
-      }
-    }
+      case null, default -> results.encode(reply);
+    };
   }
 
   @Override

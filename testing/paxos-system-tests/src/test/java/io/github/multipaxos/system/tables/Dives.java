@@ -111,28 +111,20 @@ final class Dives extends TableMachine<Dives.State, Dives.Dive, Boolean> {
 
   /** Returns whether the state was as it must be. A switch would initialize a class of its own. */
   private boolean use(Dive dive, Moment at) {
-    switch (dive.use) {
-      case Use.PUT -> {
-        return state().rows().put(dive.key, ROW) == null;
-      }
-      case Use.GET -> {
-        return state().rows().get(0).id.equals(ROW.id);
-      }
+    return switch (dive.use) {
+      case Use.PUT -> state().rows().put(dive.key, ROW) == null;
+      case Use.GET -> state().rows().get(0).id.equals(ROW.id);
       case Use.PUBLISH -> {
         publish("row", ROW);
-        return true;
+        yield true;
       }
-      case Use.SCAN -> {
-        return state().rows().tailMap(0).entrySet().iterator().next().getKey() == 0;
-      }
+      case Use.SCAN -> state().rows().tailMap(0).entrySet().iterator().next().getKey() == 0;
       case Use.SCHEDULE -> {
         state().timers().schedule(dive.key, Long.MAX_VALUE - 1);
-        return state().tokens().next(at) > 0;
+        yield state().tokens().next(at) > 0;
       }
-      default -> {
-        return state().rows().put(-1, ROW) == null && state().rows().remove(-1) != null;
-      }
-    }
+      default -> state().rows().put(-1, ROW) == null && state().rows().remove(-1) != null;
+    };
   }
 
   public static void main(String[] settings) throws Exception {
