@@ -171,10 +171,10 @@ final class RowRoutes {
       case StartingRoutes.TooEarly _ -> text(503, StartingRoutes.TOO_EARLY);
       case IllegalArgumentException _ -> text(400, String.valueOf(cause.getMessage()));
       case IllegalStateException _ -> text(409, String.valueOf(cause.getMessage()));
-      default -> {
-        yield text(
-            500, "the read has failed with " + cause.getClass().getName() + "; ask another member");
-      }
+      default ->
+          text(
+              500,
+              "the read has failed with " + cause.getClass().getName() + "; ask another member");
     };
   }
 

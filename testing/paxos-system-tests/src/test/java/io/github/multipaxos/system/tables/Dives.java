@@ -110,21 +110,22 @@ final class Dives extends TableMachine<Dives.State, Dives.Dive, Boolean> {
   }
 
   /** Returns whether the state was as it must be. A switch would initialize a class of its own. */
+  @SuppressWarnings("IfChainToSwitch")
   private boolean use(Dive dive, Moment at) {
-    return switch (dive.use) {
-      case Use.PUT -> state().rows().put(dive.key, ROW) == null;
-      case Use.GET -> state().rows().get(0).id.equals(ROW.id);
-      case Use.PUBLISH -> {
-        publish("row", ROW);
-        yield true;
-      }
-      case Use.SCAN -> state().rows().tailMap(0).entrySet().iterator().next().getKey() == 0;
-      case Use.SCHEDULE -> {
-        state().timers().schedule(dive.key, Long.MAX_VALUE - 1);
-        yield state().tokens().next(at) > 0;
-      }
-      default -> state().rows().put(-1, ROW) == null && state().rows().remove(-1) != null;
-    };
+    if (dive.use == Use.PUT) {
+      return state().rows().put(dive.key, ROW) == null;
+    } else if (dive.use == Use.GET) {
+      return state().rows().get(0).id.equals(ROW.id);
+    } else if (dive.use == Use.PUBLISH) {
+      publish("row", ROW);
+      return true;
+    } else if (dive.use == Use.SCAN) {
+      return state().rows().tailMap(0).entrySet().iterator().next().getKey() == 0;
+    } else if (dive.use == Use.SCHEDULE) {
+      state().timers().schedule(dive.key, Long.MAX_VALUE - 1);
+      return state().tokens().next(at) > 0;
+    }
+    return state().rows().put(-1, ROW) == null && state().rows().remove(-1) != null;
   }
 
   public static void main(String[] settings) throws Exception {
