@@ -228,8 +228,9 @@ class NewerRowsTest {
     try (var cluster = TestCluster.start(Shop::new, 1)) {
       command = it -> it.cents.putAll(Map.of("rice", 100L, "tea", 100L));
       cluster.propose("").join();
-      command = it -> it.prices.put("tea", 250L);
+      // The replicas share the field. After the upgrade, each of them has run its first value.
       cluster.upgrade();
+      command = it -> it.prices.put("tea", 250L);
 
       assertThatThrownBy(() -> cluster.finishMigrations(() -> cluster.propose("").join()))
           .hasMessageContainingAll("the row 'tea'", "the row tea of State.prices", "hasMigrated");
