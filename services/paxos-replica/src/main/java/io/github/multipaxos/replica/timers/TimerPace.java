@@ -106,10 +106,15 @@ final class TimerPace {
     isInCommands = isIn;
   }
 
-  /** Called after the timers of each request, whether or not it has fired any. */
-  void afterRequest(long millis) {
-    if (wantsHold != millis < holdUntilMillis) {
-      wantsHold = millis < holdUntilMillis;
+  /**
+   * Called after the timers of each request, whether or not it has fired any. A hold does not end
+   * while a timer waits for its turn, because the rest before that turn may be longer than the
+   * hold.
+   */
+  void afterRequest(long millis, boolean isTimerWaiting) {
+    boolean holds = millis < holdUntilMillis || (wantsHold && isTimerWaiting);
+    if (wantsHold != holds) {
+      wantsHold = holds;
     }
   }
 

@@ -92,13 +92,19 @@ public final class TimerTurns implements TimerTurn.Taker {
       measure(onTime, first.atMillis(), at);
     } else {
       onTime.run();
+      if (turn != null
+          && turn.repeats() > 0
+          && transactions.nextDeadlineMillis() == at.timeMillis() + 1) {
+        // A command of this slot has fired the job, which has thereby lost the repeats of its turn.
+        pace.hold(at.timeMillis());
+      }
     }
     isHeldBack = firing.hasLeftTimers() || (turn == null ? isHeldBack : turn.holdsBack());
     if (growth.isSlowing()) {
       growth.onSize(isFull.getAsBoolean(), transactions.store().heapBytes());
       pace.hold(at.timeMillis());
     }
-    pace.afterRequest(at.timeMillis());
+    pace.afterRequest(at.timeMillis(), pace.wantsHold() && firing.dueTimer(at) != null);
   }
 
   private void measure(Runnable onTime, long firstMillis, Moment at) {

@@ -1,0 +1,25 @@
+package io.github.multipaxos.wrapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TimerTurnTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "100, 101, 10",
+    "100, 102, 7",
+    "100, 104, 1",
+    "100, 105, 0",
+    "100, 9223372036854775807, 0",
+    "100, 50, 10",
+    "0, 500, 10"
+  })
+  void losesARepeatOfEachJobForEachSlotSinceItsTrial(long triedSlot, long slot, int left) {
+    var ofThreeJobs = new TimerTurn(3, 10, false, TimerTurn.UNBOUNDED, triedSlot);
+
+    assertThat(ofThreeJobs.repeatsIn(slot)).isEqualTo(left);
+  }
+}
