@@ -119,7 +119,7 @@ public final class ProtocolCore {
         EpochRoles.begin(
             now, outbox, clock, epoch, votingRight, silence, clients.forwardedCommands());
     next.states().setInDoubt(isInDoubt);
-    withholdVersions();
+    followFirstReplay();
     return next;
   }
 
@@ -222,13 +222,13 @@ public final class ProtocolCore {
   }
 
   /** A founding holds all callers, so it does not wait for a replay (rule M12). */
-  private void withholdVersions() {
+  private void followFirstReplay() {
     votingRight.setInFirstReplay(isInFirstReplay && !founding.isUnderWay());
   }
 
   private void onFirstReplay(Event.FirstReplay replay) {
     isInFirstReplay = replay.isUnderWay();
-    withholdVersions();
+    followFirstReplay();
     if (!votingRight.withholdsVersions()) {
       roles.reports().resume(clock.tick());
     }

@@ -59,6 +59,7 @@ public final class ReplayCheck {
   private volatile @Nullable String contradiction;
 
   private volatile @Nullable String otherOrder;
+  private volatile boolean isChecking;
 
   ReplayCheck(@Nullable LocalFacts facts, KeyComparison keys) {
     this.keys = keys;
@@ -124,9 +125,28 @@ public final class ReplayCheck {
     return Math.max(expected.slot(), storedKeys.lastSlot());
   }
 
+  /** Called before a slot is applied. Other threads see that slot before it has been checked. */
+  void beforeSlot(long slot) {
+    if (slot == lastSlot()) {
+      isChecking = true;
+    }
+  }
+
+  /** Called when the last applied slot has had its checks. */
+  void afterChecks() {
+    if (isChecking) {
+      isChecking = false;
+    }
+  }
+
+  /** Returns whether a replay that has reached this slot is through all checks. */
+  public boolean hasEndedAt(long slot) {
+    return slot >= lastSlot() && !isChecking;
+  }
+
   /** Returns whether a replay that has reached this slot has passed all checks. */
   public boolean hasPassedAt(long slot) {
-    return slot >= lastSlot() && contradiction == null;
+    return hasEndedAt(slot) && contradiction == null;
   }
 
   StateHash expected() {

@@ -100,16 +100,21 @@ final class RestoreRule {
     if (!hasStepped) {
       hasStepped = true;
       Versions supported = config.upgrades().supported();
-      if (applier.appliedThrough() < core.chosenThrough()
+      if (!hasReplayed(core.chosenThrough())
           && supported.commands() != Versions.ANY_COMMANDS
           && !core.configuration().versions().supports(supported)) {
-        awaitedSlot = core.chosenThrough();
+        awaitedSlot = Math.max(1, core.chosenThrough());
         events.addFirst(new Event.FirstReplay(true));
       }
-    } else if (awaitedSlot > 0 && applier.appliedThrough() >= awaitedSlot) {
+    } else if (awaitedSlot > 0 && hasReplayed(awaitedSlot)) {
       awaitedSlot = 0;
       events.addFirst(new Event.FirstReplay(false));
     }
+  }
+
+  private boolean hasReplayed(long throughSlot) {
+    long applied = applier.appliedThrough();
+    return applied >= throughSlot && applier.replayCheck().hasEndedAt(applied);
   }
 
   /** A node that waits before a skip must be able to take over (rule L18). */

@@ -54,6 +54,20 @@ class ReplayCheckTest {
   }
 
   @Test
+  void hasNotEndedWhileItsLastSlotIsAppliedButUnchecked() {
+    new ReplayCheck(facts, /* keys= */ null).remember(hash(2, 1));
+    ReplayCheck check = new ReplayCheck(facts, /* keys= */ null);
+    assertThat(check.hasEndedAt(1)).isFalse();
+
+    check.beforeSlot(2);
+
+    assertThat(check.hasEndedAt(2)).isFalse();
+    assertThat(check.hasPassedAt(2)).isFalse();
+    check.afterChecks();
+    assertThat(check.hasPassedAt(2)).isTrue();
+  }
+
+  @Test
   void forgetsTheKeysForGoodOnceAnOperatorHasDeletedTheAgreedHash() {
     ReplayCheck harmful = new ReplayCheck(facts, /* keys= */ null);
     harmful.remember(hash(100, 1));

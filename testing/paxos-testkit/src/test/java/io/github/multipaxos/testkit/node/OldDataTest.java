@@ -119,6 +119,26 @@ class OldDataTest {
     assertThat(health(3).reasons().toString()).contains("ends with level 13", "stop all members");
   }
 
+  @Test
+  void onlyTheRaiseToTheLowestLevelGoesOnWhileAMemberReplaysItsLog() {
+    writeAt(Levels.upTo(13));
+    IntStream.rangeClosed(1, 3).forEach(cluster::kill);
+    driver.serveAt(Levels.OWN);
+    cluster.startAll();
+    cluster.process(3).holdStateMachine(true);
+    driver.advance(SETTLED);
+    assertThat(members(1).versions()).isEqualTo(RAISED);
+
+    var _ = cluster.node(1).changeMembers(MembershipEdit::upgrade);
+    driver.advance(SETTLED);
+
+    assertThat(members(1).versions()).isEqualTo(RAISED);
+    cluster.process(3).holdStateMachine(false);
+    driver.advance(SETTLED);
+    driver.await(cluster.node(1).changeMembers(MembershipEdit::upgrade));
+    assertThat(members(1).versions()).isEqualTo(new Versions(Versions.NEWEST_LEVEL, 2));
+  }
+
   /** A new level hashes results in another way, and begins that hash anew. */
   @Test
   void theRaiseSettlesNoDisputeAboutResults() {

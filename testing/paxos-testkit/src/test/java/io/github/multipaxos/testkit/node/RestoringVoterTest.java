@@ -15,6 +15,7 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -205,6 +206,25 @@ class RestoringVoterTest {
     cluster.process(replaying).holdStateMachine(false);
     cluster.advance(ofMinutes(6));
     assertThat(cluster.node(2).details().members().versions().commands()).isEqualTo(2);
+  }
+
+  @Test
+  void aWitnessSaysThatItHasNoStateMachineWhileItReplaysItsLog() {
+    cluster.start(4, PaxosNode.witness());
+    cluster.driver().await(cluster.node(1).changeMembers(to -> to.addWitness(4, "memory:4")));
+    writeForSeconds(1, 2);
+    cluster.kill(4);
+    cluster.advance(ofSeconds(5));
+    assertThat(cluster.node(1).details().supported().get(NodeId.of(4)).commands()).isOne();
+
+    cluster.start(4, PaxosNode.witness());
+    cluster.process(4).holdStateMachine(true);
+    cluster.advance(ofSeconds(5));
+
+    assertThat(cluster.node(4).details().appliedSlot())
+        .isLessThan(cluster.node(4).details().chosenSlot());
+    assertThat(cluster.node(1).details().supported().get(NodeId.of(4)).commands())
+        .isEqualTo(Versions.ANY_COMMANDS);
   }
 
   @Test
