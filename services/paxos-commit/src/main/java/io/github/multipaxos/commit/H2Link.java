@@ -11,7 +11,7 @@ final class H2Link extends JdbcLink {
   private static final String IS_ADMIN =
       "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER";
 
-  /** H2 lists the value in effect beside a stored one, which it ignores when it opens the file. */
+  /** H2 lists the value in effect beside a stored one, which 2.3 ignores when it opens the file. */
   private static final String WRITE_DELAY =
       "SELECT SETTING_VALUE FROM INFORMATION_SCHEMA.SETTINGS WHERE SETTING_NAME = 'WRITE_DELAY'"
           + " AND SETTING_VALUE <> '0' AND DATABASE_PATH() IS NOT NULL";
