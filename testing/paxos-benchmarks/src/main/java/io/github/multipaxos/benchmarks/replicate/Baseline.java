@@ -1,17 +1,13 @@
 package io.github.multipaxos.benchmarks.replicate;
 
 import io.github.multipaxos.benchmarks.paxos.Paxos;
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** A system with the jars of another build of the library, and the same driver. */
+/**
+ * A system whose processes run the benchmarks' jar of another build. The drivers of this build
+ * would not link against another version of the API.
+ */
 public final class Baseline extends Paxos {
 
   static final String NAME = "baseline";
@@ -19,51 +15,24 @@ public final class Baseline extends Paxos {
   static final String PLAIN = "paxos";
   public static final String TABLES = "paxos-replica";
 
-  private static final int DEPTH = 3; // MODULE/target/JAR
-
-  private final String jars;
+  private final Path jar;
   private final String of;
 
-  /** Has the libraries that only the other build needs. It need not exist. */
-  private final Path dependencies;
-
   /**
-   * Finds the jars in a built checkout, or in a directory of jars.
+   * Creates the system.
    *
-   * @throws IllegalArgumentException if one is missing or ambiguous
+   * @throws IllegalArgumentException if the jar is no file
    */
-  public Baseline(Path directory, String of) {
-    this.of = of;
-    dependencies = directory.resolve("paxos-examples/target/kv-server.jar").toAbsolutePath();
-    Stream<String> above =
-        of.equals(TABLES)
-            ? Stream.of("paxos-codec", "paxos-client", "paxos-host", "paxos-replica")
-            : Stream.empty();
-    jars =
-        Stream.concat(Stream.of("paxos-core", "paxos-log", "paxos-transport-netty"), above)
-            .map(module -> jar(directory, module).toAbsolutePath().toString())
-            .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static Path jar(Path directory, String module) {
-    String name = module + "-[0-9.]+(-SNAPSHOT)?\\.jar";
-    try (Stream<Path> files = Files.walk(directory, DEPTH, FileVisitOption.FOLLOW_LINKS)) {
-      List<Path> found = files.filter(it -> it.toFile().getName().matches(name)).toList();
-      if (found.size() != 1) {
-        throw new IllegalArgumentException(
-            "--baseline needs one "
-                + module
-                + "-VERSION.jar in "
-                + directory
-                + ", found "
-                + found.size()
-                + "; run mvn -Pquick clean package there");
-      }
-      return found.get(0);
-    } catch (IOException | UncheckedIOException e) {
+  public Baseline(Path jar, String of) {
+    if (!Files.isRegularFile(jar)) {
       throw new IllegalArgumentException(
-          "--baseline cannot read " + e.getMessage() + "; name a built checkout of the library", e);
+          "--baseline "
+              + jar
+              + " is no file; name the benchmarks.jar that mvn -Pquick package has built in another"
+              + " checkout");
     }
+    this.jar = jar.toAbsolutePath();
+    this.of = of;
   }
 
   @Override
@@ -73,13 +42,12 @@ public final class Baseline extends Paxos {
 
   @Override
   public String settings() {
-    return "as " + of + ", with " + jars;
+    return "as " + of + ", with " + jar;
   }
 
-  /** Returns the class path of its processes, on which its jars hide the classes of this build. */
+  /** Returns the class path of its processes. */
   public String classPath() {
-    return String.join(
-        File.pathSeparator, jars, System.getProperty("java.class.path"), dependencies.toString());
+    return jar.toString();
   }
 
   /** Returns the system that it is compared with, and that its processes run. */

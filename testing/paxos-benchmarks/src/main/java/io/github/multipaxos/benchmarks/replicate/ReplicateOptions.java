@@ -33,11 +33,10 @@ final class ReplicateOptions {
 
   @Option(
       names = "--baseline",
-      paramLabel = "DIR",
+      paramLabel = "JAR",
       description =
-          "A built checkout of another version of the library, or a directory with its jars. It"
-              + " takes turns with paxos, or else with paxos-replica, as the system baseline,"
-              + " with the same driver.")
+          "The benchmarks.jar of another version of the library. It takes turns with paxos, or"
+              + " else with paxos-replica, as the system baseline.")
   private @Nullable Path baseline;
 
   @Option(

@@ -80,10 +80,10 @@ public final class ServiceCommand implements Callable<Integer> {
 
   @Option(
       names = "--baseline",
-      paramLabel = "DIR",
+      paramLabel = "JAR",
       description =
-          "A built checkout of another version of the library, or a directory with its jars. The"
-              + " same bank runs on those jars, and takes turns as baseline.")
+          "The benchmarks.jar of another version of the library. Its bank takes turns as"
+              + " baseline.")
   private @Nullable Path baseline;
 
   @Option(

@@ -131,10 +131,10 @@ public final class TablesCommand implements Callable<Integer> {
 
   @Option(
       names = "--baseline",
-      paramLabel = "DIR",
+      paramLabel = "JAR",
       description =
-          "A built checkout that is the reference in stores and transfers, and whose heap is"
-              + " the reference in disk. Default: this build.")
+          "The benchmarks.jar of another version. It is the reference in stores and transfers,"
+              + " and its heap is the reference in disk. Default: this build.")
   private @Nullable Path baseline;
 
   @Mixin private final ProcessOptions processes = new ProcessOptions("-Xms1g -Xmx4g");

@@ -105,11 +105,9 @@ class BenchmarkRunnerTest {
 
   @Test
   void alternatesBetweenPaxosAndTheBaseline(@TempDir Path jars) throws Exception {
-    for (String module : List.of("core", "log", "transport-netty")) {
-      Files.createFile(jars.resolve("paxos-" + module + "-0.1.0.jar"));
-    }
+    Path jar = Files.createFile(jars.resolve("benchmarks.jar"));
 
-    run("--systems paxos --loads 8x1 --repeat 2 --baseline " + jars, 1, 2, 3, 4);
+    run("--systems paxos --loads 8x1 --repeat 2 --baseline " + jar, 1, 2, 3, 4);
 
     assertThat(String.join(" ", events))
         .isEqualTo("+baseline +paxos baseline/1 paxos/1 baseline/1 paxos/1 -baseline -paxos");

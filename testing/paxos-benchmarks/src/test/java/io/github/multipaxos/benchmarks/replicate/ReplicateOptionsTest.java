@@ -62,8 +62,8 @@ class ReplicateOptionsTest {
           --systems paxos --chart c.svg   | --chart shows results relative to limit
           --cold --warmup 5               | omit --warmup, --settle and --slow-follower
           --cold --chart c.svg            | with --cold, use --csv
-          --baseline src/main             | --baseline needs one paxos-core-VERSION.jar in src
-          --baseline nowhere              | --baseline cannot read nowhere
+          --baseline src/main             | is no file; name the benchmarks.jar
+          --baseline nowhere              | --baseline nowhere is no file
           --baseline . --systems limit    | --baseline is compared with paxos
           --fast                          | Unknown option: '--fast'
           """)

@@ -71,7 +71,7 @@ class ServiceCommandTest {
     "--baseline=. --baseline-only=read:17, --baseline-only must be among [transfer:16",
     "--warmup=-1, --warmup must be 0 to 600",
     "--repeat=0, --repeat must be 1 to 1000",
-    "--baseline=src/main/resources, --baseline needs one paxos-core"
+    "--baseline=src/main/resources, is no file; name the benchmarks.jar"
   })
   void refusesABadOption(String words, String message) {
     assertThat(run(new ServiceCommand(), words)).isEqualTo(2);

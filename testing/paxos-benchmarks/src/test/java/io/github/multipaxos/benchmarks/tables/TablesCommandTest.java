@@ -80,7 +80,7 @@ class TablesCommandTest {
   @Test
   void refusesABaselineThatIsNotBuilt(@TempDir Path directory) {
     assertThat(run("tables", "--parts=disk", "--baseline=" + directory)).isEqualTo(2);
-    assertThat(err.toString()).contains("--baseline needs one");
+    assertThat(err.toString()).contains("is no file; name the benchmarks.jar");
   }
 
   @Test
