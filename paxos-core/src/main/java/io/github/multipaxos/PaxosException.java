@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An operation that returns a future reports every failure of its request through that future.
  * If the function that you pass to {@code read} throws an exception, the future fails with that
- * one.
+ * one. A backup fails with the {@code IOException} of its file. Only a mistake in the call itself,
+ * such as a null timeout or an impossible change of the members, is thrown at once.
  */
 public abstract class PaxosException extends RuntimeException {
   private static final long serialVersionUID = 2L;

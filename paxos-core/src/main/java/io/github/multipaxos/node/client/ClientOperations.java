@@ -340,8 +340,9 @@ public final class ClientOperations<C, R> {
     for (Outcome outcome : effects.outcomes()) {
       proposals.fail(outcome.sequence(), () -> failureOf(outcome));
     }
+    RejectedException stopped = limiter.refusal();
     for (Long read : effects.failedReads()) {
-      reads.fail(read, this::readFailure);
+      reads.fail(read, stopped == null ? this::readFailure : () -> stopped);
     }
   }
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.node.base.UserCode;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,7 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
     this.userCode = userCode;
   }
 
-  /** Returns a future that completes with the result or the failure of another future. */
+  /** Returns a future that completes with the result or the unwrapped failure of another. */
   public static <T> CompletableFuture<T> of(CompletableFuture<T> other, UserCode userCode) {
     NodeFuture<T> future = new NodeFuture<>(userCode);
     other.whenComplete(
@@ -32,7 +33,8 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
           if (failure == null) {
             future.complete(result);
           } else {
-            future.completeExceptionally(failure);
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
+            future.completeExceptionally(cause == null ? failure : cause);
           }
         });
     return future;

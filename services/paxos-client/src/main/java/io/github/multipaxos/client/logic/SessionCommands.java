@@ -336,7 +336,7 @@ final class SessionCommands<C, R> {
     if (reply instanceof SessionReply.ResultDropped) {
       return new OutcomeUnknownException(
           ErrorCodes.RESULT_LOST,
-          "the command was applied, but its result was too large to store or has been dropped, or its codec has failed");
+          "the command was applied or refused, but its result was too large to store or has been dropped, or its codec has failed");
     }
     return mayBeApplied
         ? new OutcomeUnknownException(

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Ballot;
@@ -123,6 +124,7 @@ class CloseTest {
       cluster.network().loseIf(sent -> isVote(sent.message(), commands));
 
       CompletableFuture<String> waiting = leaderless.propose("waiting");
+      CompletableFuture<?> read = leaderless.read(it -> it);
       CompletableFuture<String> proposed = leader.propose("proposed");
       CompletableFuture<String> forwarded = follower.propose("forwarded");
       commands.awaitOne("the command to be forwarded", Forward.class::isInstance);
@@ -130,6 +132,7 @@ class CloseTest {
       cluster.running().forEach(TestMember::close);
 
       assertThat(OperationResult.of(waiting)).isEqualTo(OperationResult.STOPPED);
+      assertThat(OperationResult.of(read)).isEqualTo(OperationResult.STOPPED);
       assertThat(OperationResult.of(proposed)).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
       assertThat(OperationResult.of(forwarded)).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
     }
@@ -155,10 +158,15 @@ class CloseTest {
           List.of(
               testMember.propose("late"),
               testMember.read(it -> it),
-              testMember.readLocally(it -> it));
+              testMember.readLocally(it -> it),
+              testMember.node().backup(),
+              testMember.node().erase());
 
       assertThat(late).allMatch(CompletableFuture::isDone);
       assertThat(late).allMatch(it -> OperationResult.of(it).equals(OperationResult.STOPPED));
+      assertThat(late)
+          .map(it -> it.handle((_, failure) -> failure).join())
+          .hasOnlyElementsOfType(RejectedException.class);
     }
   }
 
