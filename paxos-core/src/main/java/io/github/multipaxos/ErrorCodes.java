@@ -94,7 +94,8 @@ public final class ErrorCodes {
 
   /**
    * The leader that had received the command was replaced, and the new leader rejected the retry
-   * because it is overloaded. The first attempt may still be chosen.
+   * because it is overloaded. The first attempt may still be chosen. Or the command had a grant,
+   * which allows no retry.
    */
   public static final String LEADER_CHANGED = "LEADER_CHANGED";
 
@@ -119,7 +120,8 @@ public final class ErrorCodes {
 
   /**
    * The operation must be called on the leader, and this node is not the leader. Or a member other
-   * than the target of a leadership transfer has taken over. Send the request to the leader.
+   * than the target of a leadership transfer has taken over. Send the request to the leader. For a
+   * command with a grant, that grant has ended, so let the task return.
    */
   public static final String NOT_LEADING = "NOT_LEADING";
 
@@ -261,7 +263,8 @@ public final class ErrorCodes {
   /**
    * The command uses something that the {@linkplain Codec#names codec} of a member cannot read. It
    * is rejected. Retry when all members are upgraded. Every command gets this code while a new
-   * cluster has yet to reach {@link StateMachine#oldestCommandVersion}.
+   * cluster has yet to reach {@link StateMachine#oldestCommandVersion}, and one with a grant until
+   * the cluster has level 15.
    */
   public static final String UNREADABLE_COMMAND = "UNREADABLE_COMMAND";
 

@@ -122,6 +122,28 @@ public interface PaxosNode<C, R> extends AutoCloseable {
    */
   CompletableFuture<R> propose(C command, Duration timeout);
 
+  /**
+   * Proposes a command of a {@linkplain #whileLeading leader task}, with the default timeout. It
+   * counts only in the term of the task's grant: it is never applied after the task of a later
+   * leader has begun. So the task may decide from what only this leader has in memory.
+   *
+   * <p>Such commands are applied in the order of their calls, and those that are applied are a
+   * prefix of them. The task therefore need not wait for one before it sends the next. If one
+   * fails, for instance by its timeout, each task of this node that has proposed with its grant
+   * loses that grant. While the node still leads, those tasks run again after a second with new
+   * grants, which have the same token.
+   *
+   * <p>The future ends as that of {@link #propose(Object, Duration)} does. A command whose grant
+   * has ended is rejected as {@link ErrorCodes#NOT_LEADING}. One that was under way at that time
+   * may have an unknown outcome, but the next leader's task sees its effect if it has any. These
+   * commands are never {@linkplain #urgent urgent}. They do not wait in an overload either, so
+   * limit how many are outstanding.
+   *
+   * @param grant the grant that {@link #whileLeading} of this node has given to the task. Any
+   *     other, such as that of a lock, is rejected as {@link ErrorCodes#INVALID}
+   */
+  CompletableFuture<R> propose(C command, Grant grant);
+
   /** Runs a query with the default timeout; see {@link #read(Consistency, Function, Duration)}. */
   <T> CompletableFuture<T> read(Consistency consistency, Supplier<T> query);
 
@@ -252,10 +274,11 @@ public interface PaxosNode<C, R> extends AutoCloseable {
    * one node. It is also interrupted while a fleet has {@linkplain ErrorCodes#TWO_HISTORIES two
    * histories}, and then runs again, possibly with the same token.
    *
-   * <p>A deposed leader may learn that late, so tasks on two nodes can overlap: protect what they
-   * write with {@link Grant#token}. That is a slot, so it is unrelated to {@link Tokens}. Closing
-   * the grant does not give up the leadership. Closing the registration waits up to five seconds
-   * for the task.
+   * <p>A deposed leader may learn that late, so tasks on two nodes can overlap. Let them send
+   * commands with {@link #propose(Object, Grant)}, and protect what they write elsewhere with
+   * {@link Grant#token}. That is a slot, so it is unrelated to {@link Tokens}. Closing the grant
+   * does not give up the leadership. Closing the registration waits up to five seconds for the
+   * task.
    *
    * <p>An upgrade of the cluster (a new level or command version) also ends the term, and so does a
    * disputed state. The only voter of a cluster keeps its term even if its process is paused for a

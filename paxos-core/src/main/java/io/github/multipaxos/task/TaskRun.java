@@ -27,6 +27,13 @@ public final class TaskRun implements Grant {
   private Runnable onChange = () -> {};
   private @Nullable Thread thread;
   private boolean isRevoked;
+  private volatile boolean pausesFirst;
+
+  /** A grant that stands for that of a run. */
+  public interface Lent extends Grant {
+    /** Returns the grant of the run. */
+    Grant term();
+  }
 
   /**
    * Creates a run that has not begun.
@@ -45,6 +52,11 @@ public final class TaskRun implements Grant {
       started.setDaemon(true);
       started.start();
     };
+  }
+
+  /** Lets a task on a thread begin only after a second, because its last run has failed. */
+  public void pauseFirst() {
+    pausesFirst = true;
   }
 
   /**
@@ -81,6 +93,9 @@ public final class TaskRun implements Grant {
   }
 
   private void runUntilItReturns(LeaderTask task) {
+    if (pausesFirst) {
+      pause();
+    }
     while (enter()) {
       try {
         task.run(this);
@@ -92,14 +107,16 @@ public final class TaskRun implements Grant {
         }
         LOG.error("a leader task failed, and runs again in a second token={}", token, e);
       }
-      try {
-        Thread.interrupted();
-        if (ended.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
-          return;
-        }
-      } catch (InterruptedException e) {
-        // Whether the term has ended is checked next.
-      }
+      pause();
+    }
+  }
+
+  private void pause() {
+    try {
+      Thread.interrupted();
+      var _ = ended.await(RETRY_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      // Whether the term has ended is checked next.
     }
   }
 

@@ -20,6 +20,8 @@ import io.github.multipaxos.node.identity.VotingAdmission;
 import io.github.multipaxos.node.observe.Stopwatch;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.GrantMark;
+import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.protocol.step.Outcome;
 import io.github.multipaxos.retry.Failures;
 import java.nio.ByteBuffer;
@@ -31,6 +33,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts proposals and reads from the threads of the application. Encodes commands, applies the
@@ -74,6 +77,7 @@ public final class ClientOperations<C, R> {
   private final PendingOperations<PendingOperation<R>> proposals;
   private final PendingOperations<ReadOperation<?>> reads;
   private volatile MembershipStatus memberStatus = MembershipStatus.MEMBER;
+  private volatile boolean hasGrantNotes;
 
   /**
    * Creates an instance with no pending operations.
@@ -128,6 +132,7 @@ public final class ClientOperations<C, R> {
    */
   public void onMembers(ClusterConfiguration members) {
     memberStatus = MembershipStatus.of(self.node(), members);
+    hasGrantNotes = LevelRules.of(members.versions()).hasGrantNotes();
   }
 
   public PendingOperations<PendingOperation<R>> proposals() {
@@ -138,17 +143,25 @@ public final class ClientOperations<C, R> {
     return reads;
   }
 
-  /** Submits a command. An urgent one is sent at once, whatever waits for admission. */
-  public CompletableFuture<R> propose(C command, Duration wanted, boolean isUrgent) {
+  /**
+   * Submits a command. An urgent one is sent at once, whatever waits for admission. So is one with
+   * a grant, which would lose that grant if it were shed or overtaken (rule C12).
+   */
+  public CompletableFuture<R> propose(
+      C command, Duration wanted, boolean isUrgent, @Nullable GrantMark mark) {
     if (isWitness || userCode.proposesInside()) {
       return rejected(proposalEnds, isWitness ? noStateMachine() : proposedInside());
     }
     if (memberStatus.isRemoved()) {
       return rejected(proposalEnds, memberStatus.removed());
     }
+    if (mark != null && !hasGrantNotes) {
+      return rejected(proposalEnds, noGrantNotes());
+    }
     Duration timeout = bounded(wanted);
     Admission admission = admissions.commands();
-    if (!isUrgent && admission.sheds(timeout.toNanos())) { // before the work of encoding
+    boolean passes = isUrgent || mark != null;
+    if (!passes && admission.sheds(timeout.toNanos())) { // before the work of encoding
       return rejected(proposalEnds, admissions.overloaded());
     }
     byte[] payload;
@@ -174,7 +187,8 @@ public final class ClientOperations<C, R> {
     if (isUrgent) {
       operation.setUrgent();
     }
-    if (isUrgent || admission.tryEnter(operation)) {
+    operation.setMark(mark);
+    if (passes || admission.tryEnter(operation)) {
       queue.add(operation, payload, deadlineTick);
     } else {
       admission.await(operation, () -> queue.add(operation, payload, deadlineTick));
@@ -212,6 +226,21 @@ public final class ClientOperations<C, R> {
   private <T> CompletableFuture<T> rejected(EndListener listener, RejectedException rejection) {
     listener.onEnd(ticks.nanos(), rejection);
     return CompletableFuture.failedFuture(rejection);
+  }
+
+  /** Returns the rejection of a command whose grant no longer counts (rule C12). */
+  public static RejectedException grantEnded() {
+    return new RejectedException(
+        ErrorCodes.NOT_LEADING,
+        "the command was not applied, because its grant has ended: the term of this leader is over,"
+            + " or an earlier command with a grant has failed; let the task return");
+  }
+
+  private static RejectedException noGrantNotes() {
+    return new RejectedException(
+        ErrorCodes.UNREADABLE_COMMAND,
+        "a command with a grant needs level 15; wait until the cluster has upgraded itself, or run"
+            + " 'paxos members upgrade'");
   }
 
   private static RejectedException proposedInside() {
@@ -361,6 +390,7 @@ public final class ClientOperations<C, R> {
         case STOPPED ->
             new RejectedException(
                 ErrorCodes.STOPPED, "the node closed before a leader took the command");
+        case GRANT_ENDED -> grantEnded();
       };
     }
     return switch (((Outcome.Unknown) outcome).reason()) {
@@ -372,7 +402,7 @@ public final class ClientOperations<C, R> {
           new OutcomeUnknownException(
               ErrorCodes.LEADER_CHANGED,
               "the leader that had the command was replaced, and the new leader has too many"
-                  + " commands in flight");
+                  + " commands in flight, or the command had a grant");
       case STOPPED ->
           new OutcomeUnknownException(
               ErrorCodes.STOPPED, "the node closed while the command was in flight");

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.protocol.step.GrantMark;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public class PendingOperation<T> {
   private boolean isInternal;
   private boolean isUrgent;
   private boolean isApplied;
+  private @Nullable GrantMark mark;
 
   /** Called when an operation ends, before the callbacks of its future run. */
   interface EndListener {
@@ -92,6 +94,15 @@ public class PendingOperation<T> {
 
   boolean isUrgent() {
     return isUrgent;
+  }
+
+  /** Marks a command that counts only under a grant. Called before it is sent. */
+  void setMark(@Nullable GrantMark mark) {
+    this.mark = mark;
+  }
+
+  @Nullable GrantMark mark() {
+    return mark;
   }
 
   /** Sets where the operation has a place. Called before it is sent. */

@@ -7,6 +7,7 @@ import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.node.base.Inbox;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.GrantMark;
 import io.github.multipaxos.task.Wakeups;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,20 +47,27 @@ final class ProposalQueue<R> {
     private final long firstSequence;
     private final long deadlineTick;
     private final boolean isUrgent;
+    private final @Nullable GrantMark mark;
     private final List<byte[]> payloads = new ArrayList<>();
     private long bytes;
 
-    private OpenRun(long firstSequence, long deadlineTick, boolean isUrgent) {
+    private OpenRun(long firstSequence, long deadlineTick, PendingOperation<R> first) {
       this.firstSequence = firstSequence;
       this.deadlineTick = deadlineTick;
-      this.isUrgent = isUrgent;
+      this.isUrgent = first.isUrgent();
+      this.mark = first.mark();
+    }
+
+    private boolean isContinuedBy(@Nullable GrantMark next) {
+      return mark == null ? next == null : mark.plus(payloads.size()).equals(next);
     }
 
     @Override
     public Event get() {
       close(this);
       CommandId first = new CommandId(self.node(), self.boot(), firstSequence);
-      return new Event.Proposed(CommandList.numbered(first, payloads), deadlineTick, isUrgent);
+      return new Event.Proposed(
+          CommandList.numbered(first, payloads), deadlineTick, isUrgent, mark);
     }
   }
 
@@ -100,9 +108,10 @@ final class ProposalQueue<R> {
     if (run == null
         || run.deadlineTick != deadlineTick
         || run.isUrgent != operation.isUrgent()
+        || !run.isContinuedBy(operation.mark())
         || run.bytes + bytes > batchBytes
         || run.firstSequence + run.payloads.size() != sequence) { // after an OutOfMemoryError
-      run = new OpenRun(sequence, deadlineTick, operation.isUrgent());
+      run = new OpenRun(sequence, deadlineTick, operation);
       isNew = true;
     }
     run.payloads.add(payload);

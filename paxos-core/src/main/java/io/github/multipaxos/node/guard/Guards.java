@@ -13,6 +13,7 @@ import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.state.AppliedCommands;
 import io.github.multipaxos.node.state.Checkpoint;
 import io.github.multipaxos.node.state.DeletedCode;
+import io.github.multipaxos.node.state.GrantOrder;
 import io.github.multipaxos.node.state.MachineSnapshots;
 import io.github.multipaxos.node.state.Outcomes;
 import io.github.multipaxos.node.state.WatchedMachine;
@@ -32,6 +33,7 @@ import io.github.multipaxos.node.tables.KeyComparison;
 import io.github.multipaxos.node.tables.ValueCensus;
 import io.github.multipaxos.node.tables.ValueComparison;
 import io.github.multipaxos.protocol.epoch.HashPart;
+import io.github.multipaxos.protocol.step.GrantMark;
 import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.MachineParts;
@@ -148,6 +150,8 @@ public final class Guards<C> {
       for (int index = 0; index < run.size(); index++) {
         onNote(run.origin(), ClusterNote.decode(run.payload(index)), at);
       }
+    } else if (GrantMark.Note.isIn(run)) {
+      applied.grants().onNote(GrantMark.Note.decode(run.id(0), run.payload(0)));
     } else if (Announcement.isIn(run)) { // rule C7
       for (int index = 0; index < run.size(); index++) {
         Announcement said = Announcement.decode(run.payload(index));
@@ -155,7 +159,10 @@ public final class Guards<C> {
       }
       check.run(names);
     } else {
-      return names.hasFences() ? dropFenced(run, applied, outcomes) : run;
+      CommandRun rest = names.hasFences() ? dropFenced(run, applied, outcomes) : run;
+      return rest != null && applied.grants().hasNote()
+          ? dropUngranted(rest, applied.grants(), outcomes)
+          : rest;
     }
     return null;
   }
@@ -452,6 +459,19 @@ public final class Guards<C> {
       }
     }
     return index < run.size() ? run.slice(index, run.size()) : null;
+  }
+
+  /** Returns the commands that have no grant, or one that still counts (rule C12). */
+  private static @Nullable CommandRun dropUngranted(
+      CommandRun run, GrantOrder grants, Outcomes<?> outcomes) {
+    for (int index = 0; index < run.size(); index++) {
+      if (!grants.drops(run.id(index))) {
+        grants.onPassed(run.id(index), run.size() - index);
+        return index == 0 ? run : run.slice(index, run.size());
+      }
+      outcomes.ungranted(run, index);
+    }
+    return null;
   }
 
   /** Stops the node if it must not go on with the names that have just been announced. */

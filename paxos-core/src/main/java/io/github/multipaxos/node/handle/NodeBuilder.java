@@ -283,7 +283,8 @@ public final class NodeBuilder<C, R> implements PaxosNode.Builder<C, R> {
             new AtomicReference<>(() -> {}),
             new Extensions(),
             ofHost == null ? all : all.or(ofHost),
-            false);
+            false,
+            null);
     if (opensStatus) {
       try {
         started.closeStatus.set(StatusPort.ofNode(started, all));

@@ -6,6 +6,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
+import io.github.multipaxos.Grant;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
@@ -24,6 +25,7 @@ import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.host.NodeSlot;
 import io.github.multipaxos.node.host.RunningNode;
 import io.github.multipaxos.node.observe.Details;
+import io.github.multipaxos.protocol.step.GrantMark;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.wrapper.Extensions;
 import java.io.InputStream;
@@ -39,6 +41,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link PaxosNode} of this process. Other modules find here what applications must not call.
@@ -53,6 +56,7 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
   private final Extensions extensions;
   private final Settings settings;
   private final boolean isUrgent;
+  private final @Nullable GrantMark mark;
 
   NodeHandle(
       NodeSlot<C, R> node,
@@ -62,7 +66,9 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
       AtomicReference<Runnable> closeStatus,
       Extensions extensions,
       Settings settings,
-      boolean isUrgent) {
+      boolean isUrgent,
+      @Nullable GrantMark mark) {
+    this.mark = mark;
     this.extensions = extensions;
     this.settings = settings;
     this.closeStatus = closeStatus;
@@ -89,7 +95,22 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
 
   @Override
   public CompletableFuture<R> propose(C command, Duration timeout) {
-    return node.propose(command, timeout, isUrgent);
+    return node.propose(command, timeout, isUrgent, mark);
+  }
+
+  @Override
+  public CompletableFuture<R> propose(C command, Grant grant) {
+    return under(grant, view -> view.propose(command));
+  }
+
+  /**
+   * Gives the next command of a grant its place (rule C12).
+   *
+   * @param send proposes that one command on the view that it gets, now or later, or else fails
+   */
+  public <T> CompletableFuture<T> under(
+      Grant grant, Function<PaxosNode<C, R>, CompletableFuture<T>> send) {
+    return node.under(required(grant, "a grant"), next -> send.apply(view(false, next)));
   }
 
   @Override
@@ -110,8 +131,12 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
 
   @Override
   public PaxosNode<C, R> urgent() {
+    return view(true, null);
+  }
+
+  private NodeHandle<C, R> view(boolean urges, @Nullable GrantMark next) {
     return new NodeHandle<>(
-        node, timeout, startWarnings, ownWarnings, closeStatus, extensions, settings, true);
+        node, timeout, startWarnings, ownWarnings, closeStatus, extensions, settings, urges, next);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.github.multipaxos.node.host;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.Grant;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeEvent;
@@ -22,10 +23,12 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.base.Stop;
+import io.github.multipaxos.node.client.ClientOperations;
 import io.github.multipaxos.node.group.LeaderTerms;
 import io.github.multipaxos.node.observe.Details;
 import io.github.multipaxos.node.peers.Lag;
 import io.github.multipaxos.node.state.StartedMachines;
+import io.github.multipaxos.protocol.step.GrantMark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -296,15 +299,25 @@ public final class NodeSlot<C, R> {
   // What the node calls
 
   /** Proposes a command; see {@code PaxosNode}. */
-  public CompletableFuture<R> propose(C command, Duration timeout, boolean isUrgent) {
+  public CompletableFuture<R> propose(
+      C command, Duration timeout, boolean isUrgent, @Nullable GrantMark mark) {
     RunningNode<C, R> now = node;
     String why = refusal;
     if (why != null) {
       return refused(why);
     }
     return isSettled && now != null
-        ? now.propose(command, timeout, isUrgent)
-        : submit(timeout, (it, left) -> it.propose(command, left, isUrgent));
+        ? now.propose(command, timeout, isUrgent, mark)
+        : submit(timeout, (it, left) -> it.propose(command, left, isUrgent, mark));
+  }
+
+  /** Has {@code send} propose the next command of a grant, with the mark that it gets. */
+  public <T> CompletableFuture<T> under(
+      Grant grant, Function<GrantMark, CompletableFuture<T>> send) {
+    RunningNode<C, R> now = node;
+    return now == null
+        ? CompletableFuture.failedFuture(ClientOperations.grantEnded())
+        : now.tasks.under(grant, send);
   }
 
   /** Runs a query; see {@code PaxosNode}. */

@@ -28,6 +28,7 @@ import io.github.multipaxos.node.observe.FlightJournal;
 import io.github.multipaxos.node.observe.FlightRecording;
 import io.github.multipaxos.node.observe.NoticeLevels;
 import io.github.multipaxos.node.storage.BackupTask;
+import io.github.multipaxos.protocol.step.GrantMark;
 import io.github.multipaxos.protocol.step.Notice;
 import java.io.IOException;
 import java.io.InputStream;
@@ -136,8 +137,9 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
   }
 
   /** Proposes a command; see {@code PaxosNode}. */
-  public final CompletableFuture<R> propose(C command, Duration timeout, boolean isUrgent) {
-    return group.propose(command, timeout, isUrgent);
+  public final CompletableFuture<R> propose(
+      C command, Duration timeout, boolean isUrgent, @Nullable GrantMark mark) {
+    return group.propose(command, timeout, isUrgent, mark);
   }
 
   /** Runs a query; see {@code PaxosNode}. */

@@ -14,6 +14,7 @@ import io.github.multipaxos.node.state.erase.ErasureNote;
 import io.github.multipaxos.node.state.names.Announcement;
 import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.skip.Skips;
+import io.github.multipaxos.protocol.step.GrantMark;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -28,8 +29,8 @@ import java.util.function.Function;
 
 /**
  * Follows chosen decrees as {@link ReplicatedState} does, but without a state machine, so that a
- * tool can say when each command was applied, and which ones were not (rules T2, C6, C8 and L18).
- * That is exact from slot 1 or from a snapshot on, and until a slot is missing.
+ * tool can say when each command was applied, and which ones were not (rules T2, C6, C8, C12 and
+ * L18). That is exact from slot 1 or from a snapshot on, and until a slot is missing.
  */
 public final class CommandTrail {
 
@@ -41,7 +42,7 @@ public final class CommandTrail {
     UNKNOWN,
     /** It was chosen before, or its origin has restarted since (rule C6). */
     DUPLICATE,
-    /** A fence has dropped it (rule C8). */
+    /** A fence has dropped it (rule C8), or its grant has ended (rule C12). */
     DROPPED,
     /** An operator has had it skipped, or an earlier attempt of it (rule L18). */
     SKIPPED
@@ -83,22 +84,30 @@ public final class CommandTrail {
     return command.id().boot() < 0;
   }
 
-  /** Returns a command in words, if it is a {@link ClusterNote}. */
+  /** Returns a command in words, if it is a {@link ClusterNote} or a grant note. */
   public static Optional<String> noteIn(Command command) {
-    if (!ClusterNote.hasId(command.id())) {
+    if (!isNote(command.id())) {
       return Optional.empty();
     }
     try {
-      return Optional.of(ClusterNote.decode(command.payload().buffer()).text());
+      ByteBuffer payload = command.payload().buffer();
+      return Optional.of(
+          ClusterNote.hasId(command.id())
+              ? ClusterNote.decode(payload).text()
+              : GrantMark.Note.decode(command.id(), payload).text());
     } catch (IllegalArgumentException e) {
       return Optional.of("a later release has written it");
     }
   }
 
+  private static boolean isNote(CommandId id) {
+    return ClusterNote.hasId(id) || GrantMark.Note.hasId(id);
+  }
+
   /** Takes the names from an announcement that need not be chosen. */
   public void noteNames(Command announcement) {
     // An erasure note only has the bytes of an announcement.
-    if (!ErasureNote.hasId(announcement.id()) && !ClusterNote.hasId(announcement.id())) {
+    if (!ErasureNote.hasId(announcement.id()) && !isNote(announcement.id())) {
       decode(announcement).ifPresent(it -> noteNames(announcement.id().origin(), it.names()));
     }
   }
@@ -146,6 +155,7 @@ public final class CommandTrail {
       isExact = next == before.getKey() + 1;
     }
     slot = next;
+    applied.grants().beginSlot(next, decree);
     if (decree instanceof Decree.StopSign sign) {
       members = sign.next();
       names = names.within(members);
@@ -155,7 +165,9 @@ public final class CommandTrail {
         if (ClusterNote.hasId(command.id())) {
           continue;
         }
-        if (isAnnouncement(command)) {
+        if (GrantMark.Note.hasId(command.id())) {
+          applied.grants().onNote(GrantMark.Note.decode(command.id(), command.payload().buffer()));
+        } else if (isAnnouncement(command)) {
           Optional<Announcement> said = decode(command);
           said.ifPresent(it -> names = names.after(command.id(), it, slot, members));
           isExact &= said.isPresent();
@@ -180,7 +192,11 @@ public final class CommandTrail {
     if (isExact && names.drops(id.origin(), id.boot(), id.sequence()) && !applied.contains(id)) {
       names = names.afterDropping(id);
       return Fate.DROPPED;
-    } else if (!applied.add(id)) {
+    } else if (isExact && applied.grants().drops(id)) {
+      return Fate.DROPPED;
+    }
+    applied.grants().onPassed(id, 1);
+    if (!applied.add(id)) {
       return Fate.DUPLICATE;
     } else if (skips.lastSlot() > 0 && isSkipped(command)) {
       return Fate.SKIPPED;

@@ -259,6 +259,7 @@ public final class ReplicatedState<C, R> {
   public void apply(long next, Decree decree, Outcomes<R> outcomes, Turn turn)
       throws StateMachineFailure {
     guards.beginSlot(next, timeMillis);
+    applied.grants().beginSlot(next, decree);
     if (decree instanceof CommandBatch batch) {
       timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis()); // rule T2
       guards.beginCommands(next, hash.value());

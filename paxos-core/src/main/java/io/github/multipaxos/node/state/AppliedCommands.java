@@ -30,6 +30,7 @@ public final class AppliedCommands {
   static final int MAX_RANGES = 65_536;
 
   private final TreeMap<NodeId, BootCommands> byOrigin = new TreeMap<>();
+  private final GrantOrder grants = new GrantOrder();
 
   /** The sequence numbers of the applied commands that one node proposed between two restarts. */
   private record BootCommands(long boot, RangeSet sequences) {}
@@ -92,9 +93,15 @@ public final class AppliedCommands {
     return byOrigin.isEmpty() ? 0 : byOrigin.lastKey().value();
   }
 
+  /** Returns how far the commands of the present term's grants have been applied. */
+  public GrantOrder grants() {
+    return grants;
+  }
+
   /** Returns an independent copy. */
   public AppliedCommands copy() {
     AppliedCommands copy = new AppliedCommands();
+    copy.grants.copyFrom(grants);
     byOrigin.forEach(
         (node, latest) ->
             copy.byOrigin.put(

@@ -157,10 +157,10 @@ public record Checkpoint(
 
   public void writeTo(DataOutputStream out) throws IOException {
     // A cluster that is restored from a backup may have a lower level than its names.
-    boolean hasAnswers = names.hasAnswers() && LevelRules.of(configuration.versions()).isLossless();
+    boolean isNewest = LevelRules.of(configuration.versions()).hasGrantNotes();
     SnapshotPreamble.write(
         configuration,
-        hasAnswers ? SnapshotPreamble.WITH_ANSWERS : SnapshotPreamble.WITH_ERASURES,
+        isNewest ? SnapshotPreamble.WITH_GRANTS : SnapshotPreamble.WITH_ERASURES,
         out);
     out.writeLong(slot);
     out.writeLong(timeMillis);
@@ -178,8 +178,9 @@ public record Checkpoint(
     out.writeUTF(written.kind.words());
     out.writeUTF(written.hazard);
     erasures.writeTo(out);
-    if (hasAnswers) {
+    if (isNewest) {
       names.writeAnswers(out);
+      applied.grants().writeTo(out);
     }
     application.writeTo(out);
     out.flush();
@@ -217,8 +218,10 @@ public record Checkpoint(
                 read.application)
             : read;
     Checkpoint all = header.hasErasures() ? described.with(Erasures.readFrom(in)) : described;
-    return header.hasAnswers()
-        ? all.with(all.names.readAnswers(in), all.written, all.application)
-        : all;
+    MemberNames known = header.hasAnswers() ? all.names.readAnswers(in) : all.names;
+    if (header.hasGrants()) {
+      all.applied.grants().readFrom(in);
+    }
+    return all.with(known, all.written, all.application);
   }
 }

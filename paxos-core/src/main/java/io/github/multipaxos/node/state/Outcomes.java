@@ -18,4 +18,7 @@ public interface Outcomes<R> {
 
   /** Called for a command that is never applied, and must be checked again (rule C8). */
   default void dropped(CommandRun run, int index) {}
+
+  /** Called for a command that is never applied, because its grant has ended (rule C12). */
+  default void ungranted(CommandRun run, int index) {}
 }

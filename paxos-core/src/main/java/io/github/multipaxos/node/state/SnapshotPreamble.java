@@ -32,8 +32,11 @@ public final class SnapshotPreamble {
   /** Also has the erasures. The formats before it are only read. */
   static final int WITH_ERASURES = 8;
 
-  /** Also has the names of results and events. Written from level 15 on, if there are any. */
-  static final int WITH_ANSWERS = 9;
+  /** Also has the names of results and events. It is only read. */
+  private static final int WITH_ANSWERS = 9;
+
+  /** Also has the {@link GrantOrder}. Written from level 15 on. */
+  static final int WITH_GRANTS = 10;
 
   private static final int MAX_CONFIGURATION_BYTES = 1 << 18;
 
@@ -46,7 +49,8 @@ public final class SnapshotPreamble {
       boolean hasReleases,
       boolean hasKind,
       boolean hasErasures,
-      boolean hasAnswers) {}
+      boolean hasAnswers,
+      boolean hasGrants) {}
 
   /** Writes the header of the oldest format that is read, for a snapshot that is migrated. */
   public static void write(ClusterConfiguration configuration, DataOutputStream out)
@@ -82,14 +86,14 @@ public final class SnapshotPreamble {
     }
     int magic = (int) (first >> Integer.SIZE);
     int version = (int) first;
-    if (magic != MAGIC || version < VERSION || version > WITH_ANSWERS) {
+    if (magic != MAGIC || version < VERSION || version > WITH_GRANTS) {
       throw new IOException(
           "the snapshot is written in format "
               + version
               + ", and this release reads format "
               + VERSION
               + " to "
-              + WITH_ANSWERS
+              + WITH_GRANTS
               + (version < VERSION
                   ? "; see docs/operate/old-formats.md: 'paxos migrate' converts the directories of a FileLog"
                   : "; run the release that wrote it, or a later one"));
@@ -105,7 +109,8 @@ public final class SnapshotPreamble {
           version >= WITH_RELEASES,
           version >= WITH_KIND,
           version >= WITH_ERASURES,
-          version >= WITH_ANSWERS);
+          version >= WITH_ANSWERS,
+          version >= WITH_GRANTS);
     } catch (IllegalArgumentException e) {
       throw new IOException("the snapshot has " + e.getMessage(), e);
     }

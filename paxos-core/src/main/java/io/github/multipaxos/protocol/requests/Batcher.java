@@ -2,6 +2,7 @@ package io.github.multipaxos.protocol.requests;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.protocol.step.GrantMark;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,7 @@ final class Batcher {
    * for a further batch, because those in flight may be waiting for a pacing member.
    */
   List<CommandRun> forLeader(Ballot ballot, long tick) {
+    proposals.rejectMarked();
     OpenBatch batch = new OpenBatch();
     if (proposals.inFlightBytes() < windowBytes) {
       takeOwn(batch, ballot, tick);
@@ -93,7 +95,13 @@ final class Batcher {
   private void takeOwn(OpenBatch batch, Ballot ballot, long tick) {
     int count = fitting(batch, proposals.peekWaiting());
     while (count > 0) {
-      add(batch, proposals.submit(count, ballot, tick));
+      GrantMark mark = proposals.peekMark();
+      CommandRun run = proposals.submit(count, ballot, tick);
+      if (mark != null) {
+        batch.runs.add(mark.noteFor(run));
+        batch.bytes += batch.runs.getLast().bytes();
+      }
+      add(batch, run);
       count = fitting(batch, proposals.peekWaiting());
     }
   }

@@ -46,7 +46,8 @@ public final class ClientRequests {
   }
 
   public void onProposed(Event.Proposed proposed) {
-    proposals.onProposed(proposed.commands(), proposed.deadlineTick(), proposed.isUrgent());
+    proposals.onProposed(
+        proposed.commands(), proposed.deadlineTick(), proposed.isUrgent(), proposed.mark());
   }
 
   /**

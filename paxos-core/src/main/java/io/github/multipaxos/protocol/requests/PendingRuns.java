@@ -2,6 +2,7 @@ package io.github.multipaxos.protocol.requests;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.protocol.step.GrantMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +26,13 @@ final class PendingRuns {
     private CommandRun run;
     private final long deadlineTick;
     private final boolean isUrgent;
+    final @Nullable GrantMark mark;
     private Ballot submittedIn = Ballot.NONE;
     long sentTick;
     boolean mayBeProposed;
 
-    private Pending(CommandRun run, long deadlineTick, boolean isUrgent) {
+    private Pending(CommandRun run, long deadlineTick, boolean isUrgent, @Nullable GrantMark mark) {
+      this.mark = mark;
       this.run = run;
       this.deadlineTick = deadlineTick;
       this.isUrgent = isUrgent;
@@ -53,8 +56,8 @@ final class PendingRuns {
   }
 
   /** Adds commands that wait for a leader. Their sequence numbers must be new. */
-  void add(CommandRun run, long deadlineTick, boolean isUrgent) {
-    put(new Pending(run, deadlineTick, isUrgent));
+  void add(CommandRun run, long deadlineTick, boolean isUrgent, @Nullable GrantMark mark) {
+    put(new Pending(run, deadlineTick, isUrgent, mark));
   }
 
   private void put(Pending pending) {
@@ -117,8 +120,9 @@ final class PendingRuns {
   void keepFirst(Pending pending, int count) {
     CommandRun run = pending.run;
     if (count < run.size()) {
+      GrantMark mark = pending.mark == null ? null : pending.mark.plus(count);
       Pending rest =
-          new Pending(run.slice(count, run.size()), pending.deadlineTick, pending.isUrgent);
+          new Pending(run.slice(count, run.size()), pending.deadlineTick, pending.isUrgent, mark);
       rest.submittedIn = pending.submittedIn;
       rest.sentTick = pending.sentTick;
       rest.mayBeProposed = pending.mayBeProposed;

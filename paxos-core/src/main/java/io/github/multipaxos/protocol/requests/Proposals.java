@@ -8,6 +8,7 @@ import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.requests.PendingRuns.Pending;
+import io.github.multipaxos.protocol.step.GrantMark;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.Outcome.Rejected;
 import io.github.multipaxos.protocol.step.Outcome.RejectedCode;
@@ -41,6 +42,9 @@ public final class Proposals {
   private final PendingRuns runs = new PendingRuns();
 
   private long earliestDeadline = Long.MAX_VALUE;
+
+  /** Whether commands with a grant may be waiting. */
+  private boolean mayHaveMarks;
 
   /** The earliest tick in which a command in flight may be due for retransmission. */
   private long overdueTick = Long.MAX_VALUE;
@@ -78,13 +82,16 @@ public final class Proposals {
   }
 
   public void onProposed(CommandList commands, long deadlineTick) {
-    onProposed(commands, deadlineTick, false);
+    onProposed(commands, deadlineTick, false, null);
   }
 
-  void onProposed(CommandList commands, long deadlineTick, boolean isUrgent) {
+  void onProposed(
+      CommandList commands, long deadlineTick, boolean isUrgent, @Nullable GrantMark mark) {
     for (CommandRun run : commands.runs()) {
-      runs.add(run, deadlineTick, isUrgent);
+      runs.add(run, deadlineTick, isUrgent, mark);
+      mark = mark == null ? null : mark.plus(run.size());
     }
+    mayHaveMarks |= mark != null;
     earliestDeadline = Math.min(earliestDeadline, deadlineTick);
   }
 
@@ -92,6 +99,24 @@ public final class Proposals {
   @Nullable CommandRun peekWaiting() {
     Pending next = runs.firstWaiting();
     return next == null ? null : next.run();
+  }
+
+  /** Returns the mark of the first command of {@link #peekWaiting}, if it has a grant. */
+  @Nullable GrantMark peekMark() {
+    Pending next = mayHaveMarks ? runs.firstWaiting() : null;
+    return next == null ? null : next.mark;
+  }
+
+  /** Rejects the waiting commands that have a grant, because another node leads (rule C12). */
+  void rejectMarked() {
+    if (mayHaveMarks) {
+      mayHaveMarks = false;
+      for (Pending pending : runs.all()) {
+        if (pending.mark != null && pending.isWaiting()) {
+          fail(pending, RejectedCode.GRANT_ENDED, UnknownCode.LEADER_CHANGED);
+        }
+      }
+    }
   }
 
   /**
@@ -215,13 +240,17 @@ public final class Proposals {
    * Requeues the commands submitted to earlier leaders, to retry them with the leader of {@code
    * ballot} (rule C4). Called once this node has committed the log up to the new leader's barrier
    * no-op. Commands that the new leader recovered in phase 1 precede the barrier, so they are
-   * already committed and are not retried.
+   * already committed and are not retried. Neither is a command with a grant (rule C12).
    */
   void onRecovered(Ballot ballot) {
     for (Pending pending : runs.all()) {
       if (!pending.isWaiting() && pending.submittedIn().isBelow(ballot)) {
         pending.mayBeProposed = true;
-        runs.requeue(pending);
+        if (pending.mark == null) {
+          runs.requeue(pending);
+        } else {
+          fail(pending, RejectedCode.GRANT_ENDED, UnknownCode.LEADER_CHANGED);
+        }
       }
     }
   }

@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** An input to the protocol core. */
 public sealed interface Event {
@@ -70,8 +71,16 @@ public sealed interface Event {
    *     sequence number
    * @param deadlineTick the tick in which the operations time out
    * @param isUrgent whether the commands pass those that wait for a {@link Pace}
+   * @param mark that of the first command, if all belong to one grant's chain; otherwise null
    */
-  record Proposed(CommandList commands, long deadlineTick, boolean isUrgent) implements Event {
+  record Proposed(
+      CommandList commands, long deadlineTick, boolean isUrgent, @Nullable GrantMark mark)
+      implements Event {
+    /** Proposes commands without a grant. */
+    public Proposed(CommandList commands, long deadlineTick, boolean isUrgent) {
+      this(commands, deadlineTick, isUrgent, null);
+    }
+
     /** Proposes commands that are not urgent. */
     public Proposed(CommandList commands, long deadlineTick) {
       this(commands, deadlineTick, false);

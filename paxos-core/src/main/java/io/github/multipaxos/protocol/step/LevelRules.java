@@ -74,6 +74,11 @@ public record LevelRules(int level) {
     return level >= 15;
   }
 
+  /** Returns whether a command can have a grant (rule C12). */
+  public boolean hasGrantNotes() {
+    return level >= 15;
+  }
+
   /** Returns whether a changed record leaves its other components comparable (rule RL4). */
   public boolean hasComponentSums() {
     return level >= 15;

@@ -21,7 +21,9 @@ public sealed interface Outcome {
     /** The deadline passed while the command waited for a leader or for a slot. */
     DEADLINE,
     /** The node is shutting down. */
-    STOPPED
+    STOPPED,
+    /** The command has a grant, and another node leads (rule C12). */
+    GRANT_ENDED
   }
 
   /**
@@ -38,7 +40,7 @@ public sealed interface Outcome {
     DEADLINE,
     /**
      * An earlier leader may have proposed the command, and the new leader refused the retry because
-     * its queue is full.
+     * its queue is full. A command with a grant has no retry.
      */
     LEADER_CHANGED,
     /** The node is shutting down. */

@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Grant;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.client.PaxosClient;
@@ -168,6 +169,13 @@ public interface Replica<S, C, R> extends AutoCloseable {
    * command that is null or cannot be encoded is refused.
    */
   CompletableFuture<R> propose(C command, Duration timeout);
+
+  /**
+   * Proposes a command of a leader task, which counts only in the term of the task's grant; see
+   * {@link PaxosNode#propose(Object, Grant)}. A command that {@code apply} refuses has had its
+   * place, so it does not end the grant.
+   */
+  CompletableFuture<R> propose(C command, Grant grant);
 
   /**
    * Runs a query that sees every command acknowledged before the call, on any replica.

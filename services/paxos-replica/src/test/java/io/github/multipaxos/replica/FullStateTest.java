@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.Grant;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
@@ -113,6 +114,29 @@ class FullStateTest {
       assertThat(cluster.warnings(1)).isEmpty();
       cluster.propose("c").join();
       assertThat(cluster.events(1)).containsExactly("a", "b", "a", "-b", "c");
+    }
+  }
+
+  @Test
+  void aRejectedCommandOfALeaderTaskEndsThePrefixAndARefusedOneDoesNot() {
+    try (var cluster = withFullMember(3)) {
+      cluster.driver.elect(1);
+      var leader = cluster.replica(1);
+      CompletableFuture<Grant> granted = new CompletableFuture<>();
+      var _ = leader.node().whileLeading(granted::complete);
+      Grant grant = cluster.driver.await(granted);
+
+      var refused = leader.propose("refuse", grant);
+      var changed = leader.propose("a", grant);
+      var grown = leader.propose("c", grant);
+      var shrunk = leader.propose("-b", grant);
+
+      assertThatThrownBy(refused::join).hasCauseInstanceOf(RefusedException.class);
+      changed.join();
+      assertFull(grown, 3);
+      assertThatThrownBy(shrunk::join).hasMessageContaining("its grant has ended");
+      assertThat(cluster.events(1)).containsExactly("a", "b", "a");
+      assertThat(grant.isValid()).isFalse();
     }
   }
 

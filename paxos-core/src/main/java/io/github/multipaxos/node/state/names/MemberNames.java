@@ -295,9 +295,4 @@ public final class MemberNames {
     }
     return new MemberNames(next, history.readAnswers(in));
   }
-
-  /** Returns whether there is anything for {@link #writeAnswers}. */
-  public boolean hasAnswers() {
-    return !history.answers().isEmpty();
-  }
 }

@@ -3,12 +3,14 @@ package io.github.multipaxos.client.logic;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.Grant;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionRequest;
@@ -59,6 +61,7 @@ public final class Trials<C, T> {
 
   /** A request in the queue. The queue guards the fields that change. */
   private final class Waiting {
+    final PaxosNode<SessionRequest<C>, T> via;
     final SessionRequest<C> request;
     final long bytes;
     final Supplier<Duration> timeLeft;
@@ -72,11 +75,13 @@ public final class Trials<C, T> {
     long seenChanges;
 
     Waiting(
+        PaxosNode<SessionRequest<C>, T> via,
         SessionRequest<C> request,
         long bytes,
         Supplier<Duration> timeLeft,
         CompletableFuture<Effect> trial,
         CompletableFuture<T> result) {
+      this.via = via;
       this.request = request;
       this.bytes = bytes;
       this.timeLeft = timeLeft;
@@ -119,24 +124,41 @@ public final class Trials<C, T> {
 
   /** Proposes a request with the node's default timeout. */
   public CompletableFuture<T> propose(SessionRequest<C> request) {
+    return propose(node, request);
+  }
+
+  /** Proposes a request of a leader task, whose place is given before its trial (rule C12). */
+  public CompletableFuture<T> propose(SessionRequest<C> request, Grant grant) {
+    return NodeHandle.of(node).under(grant, via -> propose(via, request));
+  }
+
+  private CompletableFuture<T> propose(
+      PaxosNode<SessionRequest<C>, T> via, SessionRequest<C> request) {
     Capacity capacity = subject == null ? null : subject.capacity();
-    return capacity == null ? node.propose(request) : propose(request, capacity.defaultTimeout());
+    return capacity == null
+        ? via.propose(request)
+        : propose(via, request, capacity.defaultTimeout());
   }
 
   /** Proposes a request like {@link PaxosNode#propose}. */
   public CompletableFuture<T> propose(SessionRequest<C> request, Duration timeout) {
+    return propose(node, request, timeout);
+  }
+
+  private CompletableFuture<T> propose(
+      PaxosNode<SessionRequest<C>, T> via, SessionRequest<C> request, Duration timeout) {
     Capacity capacity = subject == null ? null : subject.capacity();
     if (subject == null
         || capacity == null
         || (waitingBytes == 0 && capacity.whyFull() == null)
         || capacity.isInside()) { // The node rejects that.
-      return node.propose(request, timeout);
+      return via.propose(request, timeout);
     }
     long began = capacity.nanos();
     Supplier<Duration> timeLeft = () -> timeout.minusNanos(capacity.nanos() - began);
     C command = commandOf(request);
     if (command == null) {
-      return enqueue(request, REQUEST_BYTES, timeLeft, null);
+      return enqueue(via, request, REQUEST_BYTES, timeLeft, null);
     } else if (waitingBytes > MAX_BYTES) {
       return CompletableFuture.failedFuture(
           new RejectedException(
@@ -162,7 +184,8 @@ public final class Trials<C, T> {
                     Consistency.LINEARIZABLE,
                     at -> tryOut(tables, capacity, request, bytes, at),
                     timeLeft.get());
-    return enqueue(copyOf(request, bytes), (long) REQUEST_BYTES + bytes.size(), timeLeft, trial);
+    return enqueue(
+        via, copyOf(request, bytes), (long) REQUEST_BYTES + bytes.size(), timeLeft, trial);
   }
 
   private SessionRequest<C> copyOf(SessionRequest<C> request, Bytes command) {
@@ -206,12 +229,13 @@ public final class Trials<C, T> {
    * is up, or when the node has stopped.
    */
   private CompletableFuture<T> enqueue(
+      PaxosNode<SessionRequest<C>, T> via,
       SessionRequest<C> request,
       long bytes,
       Supplier<Duration> timeLeft,
       @Nullable Supplier<CompletableFuture<Effect>> trial) {
     if (trial == null && waitingBytes == 0) {
-      return node.propose(request, timeLeft.get());
+      return via.propose(request, timeLeft.get());
     }
     long seenChanges = endedChanges.get();
     CompletableFuture<Effect> read =
@@ -220,7 +244,8 @@ public final class Trials<C, T> {
             : node.urgent().read(Consistency.LINEARIZABLE, at -> Effect.CHANGE, timeLeft.get());
     var verdict = trial != null ? read : CompletableFuture.completedFuture(Effect.CHANGE);
     // A future that is derived from one of the node has the node's check for deadlocks.
-    Waiting waiting = new Waiting(request, bytes, timeLeft, verdict, read.newIncompleteFuture());
+    Waiting waiting =
+        new Waiting(via, request, bytes, timeLeft, verdict, read.newIncompleteFuture());
     synchronized (queue) {
       waiting.retrial = trial;
       waiting.seenChanges = seenChanges;
@@ -305,7 +330,7 @@ public final class Trials<C, T> {
                   new RejectedException(
                       ErrorCodes.DEADLINE,
                       "the request timed out behind the trials of a full cluster; retry"))
-              : node.propose(passed.request, left);
+              : passed.via.propose(passed.request, left);
     } catch (RuntimeException | Error e) { // The requests behind it must not wait for ever.
       outcome = CompletableFuture.failedFuture(e);
     }

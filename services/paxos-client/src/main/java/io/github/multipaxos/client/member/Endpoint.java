@@ -1,6 +1,7 @@
 package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Grant;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.Answer;
@@ -18,6 +19,7 @@ import io.github.multipaxos.request.Query;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Daemons;
@@ -149,6 +151,23 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
   /** Returns a new client in this process, which stays with this node. Close it before the node. */
   public PaxosClient<C, R, E> client(ClientOptions options) {
     return LinkedClient.start(new LocalLink<>(this), options);
+  }
+
+  /**
+   * Proposes a command of a leader task, without a session; see {@link PaxosNode#propose(Object,
+   * Grant)}. The validator of the service does not see it.
+   */
+  public CompletableFuture<R> propose(C command, Grant grant) {
+    CompletableFuture<SessionResponse<R>> response =
+        trials.propose(SessionRequest.of(0, new SessionCommand.Plain<>(command)), grant);
+    CompletableFuture<R> result = response.newIncompleteFuture();
+    var _ =
+        response.handle(
+            (answer, failure) ->
+                failure == null
+                    ? result.complete(((SessionReply.Applied<R>) answer.reply()).result())
+                    : result.completeExceptionally(failure));
+    return result;
   }
 
   /** Returns the number of open sessions, as far as this replica has applied the log. */

@@ -124,6 +124,21 @@ class EmbeddedClientTest {
     Awaitility.await().pollInterval(Duration.ofMillis(5)).atMost(MINUTE).until(condition);
   }
 
+  @Test
+  void seesTheCommandsThatALeaderTaskProposesOnItsEndpoint() {
+    CompletableFuture<Long> result = new CompletableFuture<>();
+    for (int id = 1; id <= 3; id++) {
+      var endpoint = cluster.member(id);
+      var _ =
+          endpoint
+              .node()
+              .whileLeading(grant -> result.complete(endpoint.propose("a", grant).get()));
+    }
+
+    assertThat(result.join()).isPositive();
+    assertThat(client(2, PATIENT).exec("b").join()).isGreaterThan(result.join());
+  }
+
   /** Returns a queue of the events, and of what ends the watch. */
   private static BlockingQueue<Object> watch(Flow.Publisher<Update<String>> updates) {
     BlockingQueue<Object> signals = new LinkedBlockingQueue<>();

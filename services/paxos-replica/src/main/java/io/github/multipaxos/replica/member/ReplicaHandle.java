@@ -2,6 +2,7 @@ package io.github.multipaxos.replica.member;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.Grant;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
@@ -176,6 +177,13 @@ public final class ReplicaHandle<S, C, R> implements Replica<S, C, R> {
   @Override
   public CompletableFuture<R> propose(C command, Duration timeout) {
     return command == null ? noCommand() : resultOf(trials.propose(request(command), timeout));
+  }
+
+  @Override
+  public CompletableFuture<R> propose(C command, Grant grant) {
+    return command == null
+        ? NodeHandle.of(node).under(grant, _ -> noCommand())
+        : resultOf(trials.propose(request(command), grant));
   }
 
   /** Moves the replicated clock, which fires the timers that are due. */

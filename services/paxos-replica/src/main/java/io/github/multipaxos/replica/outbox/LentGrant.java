@@ -1,13 +1,14 @@
 package io.github.multipaxos.replica.outbox;
 
 import io.github.multipaxos.Grant;
+import io.github.multipaxos.task.TaskRun;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The grant of a term as a consumer gets it. A closed grant removes no rows and is never lost, so
  * the leader would deliver one batch again and again.
  */
-record LentGrant(Grant term) implements Grant {
+record LentGrant(Grant term) implements TaskRun.Lent {
 
   @Override
   public long token() {

@@ -1,11 +1,14 @@
 package io.github.multipaxos.replica.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.replica.TestCluster;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -52,18 +55,29 @@ class TimersPageTest {
   }
 
   @Test
-  void runsATaskOnTheLeader() throws InterruptedException {
+  void runsATaskOnTheLeader() {
     try (var cluster = TestCluster.start(Bank::new)) {
       for (int id = 1; id <= 3; id++) {
         var bank = cluster.replica(id);
-        Registration _ = bank.node().whileLeading(grant -> writeReport(grant.token()));
+        Registration _ =
+            bank.node()
+                .whileLeading(
+                    grant -> {
+                      while (true) {
+                        bank.propose(awaitInterest(), grant).get();
+                      }
+                    });
       }
+      seen.addAll(List.of(3L, 4L));
 
-      assertThat(seen.take()).isPositive();
+      await()
+          .until(
+              () -> cluster.read(state -> state.balances().get("ann")).join(),
+              it -> Objects.equals(it, 7L));
     }
   }
 
-  private void writeReport(long token) {
-    seen.add(token);
+  private Bank.Deposit awaitInterest() throws InterruptedException {
+    return new Bank.Deposit("ann", seen.take().intValue());
   }
 }

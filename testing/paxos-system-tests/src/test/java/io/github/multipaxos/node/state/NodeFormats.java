@@ -9,6 +9,7 @@ import static io.github.multipaxos.system.formats.Values.WITH_SETTINGS;
 import static io.github.multipaxos.system.formats.Values.bytesOf;
 import static io.github.multipaxos.system.formats.Values.pattern;
 import static io.github.multipaxos.system.formats.Values.stopSign;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Backup;
@@ -20,6 +21,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
@@ -44,6 +46,7 @@ import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.names.ReleaseNames;
 import io.github.multipaxos.node.state.skip.AppliedMark;
 import io.github.multipaxos.node.state.skip.SlotCursor;
+import io.github.multipaxos.protocol.step.GrantMark;
 import io.github.multipaxos.system.formats.Concatenation;
 import io.github.multipaxos.system.formats.Format;
 import io.github.multipaxos.wrapper.CommandName;
@@ -97,6 +100,8 @@ public final class NodeFormats {
             namesWithState(),
             namesWithAnswers(),
             checkpointWithAnswers(),
+            checkpointWithGrants(),
+            grantNote(),
             WideHashFormat.format(),
             backup(),
             logHash(),
@@ -250,18 +255,10 @@ public final class NodeFormats {
     ClusterConfiguration members = UPGRADED.upgraded(new Versions(15, 7));
     NodeId first = members.members().firstKey();
     Announcement said = announcementWithAnswers();
-    MemberNames names = MemberNames.NONE.after(new CommandId(first, -11, 1), said, 40, members);
     return new Format(
             "checkpoint", Format.number(SnapshotPreamble.class, "WITH_ANSWERS"), HASH_VERSION)
-        .example(
+        .read(
             "answers",
-            () -> {
-              ReplicatedState<String, String> state = after(CHECKPOINT_SLOT);
-              state.apply(CHECKPOINT_SLOT + 1, stopSign(members), new NoClients());
-              Checkpoint plain = state.capture();
-              Checkpoint checkpoint = plain.with(names, plain.written(), plain.application());
-              return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
-            },
             bytes -> {
               Concatenation machine = new Concatenation();
               ReplicatedState<String, String> state = stateOf(machine);
@@ -269,6 +266,59 @@ public final class NodeFormats {
               assertThat(state.guards().names().answersOf(first)).isEqualTo(said.answers());
               assertThat(machine.toString()).startsWith("10,20,").endsWith("300,");
             });
+  }
+
+  /** Returns a slot with one command that has this mark. */
+  private static Decree marked(GrantMark mark, String command) {
+    CommandId id = new CommandId(NodeId.of(1), 99, mark.number());
+    CommandRun run = CommandList.numbered(id, List.of(command.getBytes(UTF_8))).runs().getFirst();
+    return new Decree.CommandBatch(
+        TIME_MILLIS, 0, CommandList.join(List.of(mark.noteFor(run), run)));
+  }
+
+  private static Format checkpointWithGrants() {
+    ClusterConfiguration members = UPGRADED.upgraded(new Versions(15, 7));
+    NodeId first = members.members().firstKey();
+    Announcement said = announcementWithAnswers();
+    MemberNames names = MemberNames.NONE.after(new CommandId(first, -11, 1), said, 40, members);
+    long token = CHECKPOINT_SLOT + 2;
+    GrantMark mark = new GrantMark(token, 5, true);
+    return new Format(
+            "checkpoint", Format.number(SnapshotPreamble.class, "WITH_GRANTS"), HASH_VERSION)
+        .example(
+            "grants",
+            () -> {
+              ReplicatedState<String, String> state = after(CHECKPOINT_SLOT);
+              state.apply(token - 1, stopSign(members), new NoClients());
+              state.apply(token, Decree.Noop.INSTANCE, new NoClients());
+              state.apply(token + 1, marked(mark, "5"), new NoClients());
+              Checkpoint plain = state.capture();
+              Checkpoint checkpoint = plain.with(names, plain.written(), plain.application());
+              return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
+            },
+            bytes -> {
+              Checkpoint read =
+                  Checkpoint.readFrom(new DataInputStream(new ByteArrayInputStream(bytes)));
+              assertThat(read.names().answersOf(first)).isEqualTo(said.answers());
+              GrantOrder grants = read.applied().grants();
+              CommandId id = new CommandId(first, 99, 1);
+              grants.onNote(new GrantMark.Note(id, mark.plus(1), 1));
+              assertThat(grants.drops(id)).isFalse();
+              grants.onNote(new GrantMark.Note(id, mark.plus(2), 1));
+              assertThat(grants.drops(id)).isTrue();
+            });
+  }
+
+  private static Format grantNote() {
+    GrantMark mark = new GrantMark(812, 6, true);
+    Command note = ((Decree.CommandBatch) marked(mark, "6")).commands().getFirst();
+    return new Format("grant-note", Format.number(GrantMark.class, "FORMAT"))
+        .example(
+            "first",
+            () -> note.payload().toArray(),
+            it ->
+                assertThat(GrantMark.Note.decode(note.id(), ByteBuffer.wrap(it)))
+                    .isEqualTo(new GrantMark.Note(note.id(), mark, 1)));
   }
 
   /** The fingerprints are those of names, which every release must compute alike. */

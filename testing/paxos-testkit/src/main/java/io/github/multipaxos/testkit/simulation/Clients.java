@@ -122,7 +122,7 @@ final class Clients<C, R> {
       world.coverage().mark("urgent command");
     }
     CompletableFuture<PlacedResult<R>> outcome =
-        node.propose(new NumberedCommand<>(operation.number(), command), timeout, isUrgent)
+        node.propose(new NumberedCommand<>(operation.number(), command), timeout, isUrgent, null)
             .whenComplete(
                 completing(
                     operation,
