@@ -4,6 +4,7 @@ import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.Tier;
 import io.github.multipaxos.testkit.simulation.dispute.DisputeSearch;
+import io.github.multipaxos.testkit.simulation.grants.GrantSearch;
 import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
 import io.github.multipaxos.testkit.simulation.minority.MinoritySearch;
 import io.github.multipaxos.testkit.simulation.store.StoreSearch;
@@ -74,6 +75,7 @@ final class Hunt {
       case "minority" -> MinoritySearch.run(seed).failure().map(Throwable::getMessage);
       case "sessions" -> SessionSearch.run(seed);
       case "dispute" -> DisputeSearch.run(seed);
+      case "grants" -> GrantSearch.run(seed);
       case COORDINATION -> search("coordination.CoordinationSimulation").apply(seed);
       case "service" -> search("replica.simulation.ServiceSimulation").apply(seed);
       case HostTests.PROFILE -> HostTests.run(expected);
