@@ -45,6 +45,15 @@ import java.util.Set;
  * be ahead of the node's own log. Until the log has caught up, the node is not ready, and reads
  * wait. Watches that resume before the mark get a gap.
  *
+ * <h2>Sessions and other wrappers</h2>
+ *
+ * <p>Only snapshots have the state of a wrapper, so each start restores the store. To spare that
+ * start the replay, closing the node takes a snapshot, and waits for it within {@link
+ * PaxosConfig#closeTimeout}. It takes none if the store is on another mount than the log, if the
+ * snapshot would copy more than 256 MiB, if the disk is full, or if snapshots are taken only on
+ * request. Neither does it while the state is in doubt, as that of a new release is until a
+ * majority runs the release.
+ *
  * <h2>Disk space</h2>
  *
  * <p>A file that the store deletes keeps its space as long as a snapshot links to it. The node

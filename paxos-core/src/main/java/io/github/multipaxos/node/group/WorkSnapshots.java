@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Has a snapshot taken when a restart would repeat much work, or would need code that the next
- * release may delete (rule RL11). Called by the protocol thread.
+ * release may delete (rule RL11). Called by the protocol thread, unless a method says otherwise.
  */
 final class WorkSnapshots {
 
@@ -25,6 +25,9 @@ final class WorkSnapshots {
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   private static final long NOT_DUE = -1;
+
+  /** A snapshot that must copy more than this would outlast the usual close timeout. */
+  private static final long MAX_BYTES_AT_STOP = 256L << 20;
 
   private final HostResources host;
   private final ReplicatedState<?, ?> state;
@@ -112,6 +115,21 @@ final class WorkSnapshots {
   /** A snapshot of a wrong state would outlast the return to the previous release (rule L10). */
   private boolean isChecked(ProtocolCore core) {
     return Math.max(core.comparedSlot(), core.confirmedSlot()) >= dueSlot
+        && isAnnounced.getAsBoolean()
+        && applier.replayCheck().hasPassedAt(applier.appliedThrough());
+  }
+
+  /**
+   * Returns whether a snapshot can quickly spare the next start a replay onto a store on disk,
+   * whose mark is of no use inside a wrapper (rule L16). Called by the thread that closes the node.
+   */
+  boolean paysAtStop() {
+    return state.store().filter(it -> it.isWrapped() && !it.isOnOtherMount()).isPresent()
+        && schedule.expectedGrowth() > 0 // Otherwise snapshots are taken only on request.
+        && !schedule.isShort()
+        && snapshots.expectedBytes() <= MAX_BYTES_AT_STOP
+        && state.hasServedLevel()
+        && !state.isBehindStore()
         && isAnnounced.getAsBoolean()
         && applier.replayCheck().hasPassedAt(applier.appliedThrough());
   }

@@ -273,7 +273,11 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
   }
 
   final boolean isDone() {
-    return failStop.hasFailed() || hasEnded() || (group.isReadyToStop() && group.snapshotAtStop());
+    if (failStop.hasFailed() || hasEnded()) {
+      return true;
+    }
+    boolean isReady = group.isReadyToStop();
+    return group.snapshotAtStop(isReady) && isReady;
   }
 
   /**

@@ -42,6 +42,7 @@ public final class AttachedStore {
 
   private boolean isWrapped;
   private boolean holdsAll;
+  private boolean isOnOtherMount;
   private boolean isDistrusted;
   private @Nullable Path directory;
 
@@ -112,6 +113,16 @@ public final class AttachedStore {
   /** Returns whether the state machine is inside another one, such as that of sessions. */
   public boolean isWrapped() {
     return isWrapped;
+  }
+
+  /** Notes that each snapshot copies the whole store. */
+  public void onOtherMount() {
+    isOnOtherMount = true;
+  }
+
+  /** Returns whether the log is known to be unable to link the store's files. */
+  public boolean isOnOtherMount() {
+    return isOnOtherMount;
   }
 
   /** Returns the store's own directory, if it has named one. */
@@ -272,19 +283,30 @@ public final class AttachedStore {
       }
       throw otherDirectory(mark);
     }
-    boolean isKept = holdsAll && !hasOtherState && !isDistrusted && !isSpared;
-    if (isKept && slot < keptFrom) {
-      LOG.info("restores the store on disk slot={} cause=a later command is to be skipped", slot);
-      return false;
-    } else if (isKept) {
+    String cause = whyNotKept(slot, hasOtherState);
+    if (cause == null) {
       LOG.info("keeps the store on disk slot={}", mark.slot());
     } else {
-      LOG.info(
-          "restores the store on disk slot={} cause={}",
-          slot,
-          isDistrusted ? "a snapshot is damaged" : "snapshot() does not return Snapshot.NONE");
+      LOG.info("restores the store on disk slot={} cause={}", slot, cause);
     }
-    return isKept;
+    return cause == null;
+  }
+
+  /** Returns why a snapshot replaces a store that is ahead of it; null if it does not. */
+  @Nullable String whyNotKept(long slot, boolean hasOtherState) {
+    if (isDistrusted) {
+      return "a snapshot is damaged";
+    } else if (isWrapped) {
+      return "the state of the sessions or of another wrapper is only in snapshots, so the commands"
+          + " after this slot are applied again";
+    } else if (!holdsAll) {
+      return "snapshot() does not return Snapshot.NONE";
+    } else if (hasOtherState) {
+      return "the snapshot has state besides the store's files";
+    } else if (isSpared) {
+      return "the start could not keep it";
+    }
+    return slot < keptFrom ? "a later command is to be skipped" : null;
   }
 
   /**

@@ -43,7 +43,7 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     }
     boolean isLogUsed = log.isUsed() || !log.promised().equals(Ballot.NONE);
     attached.claim(files, isLogUsed, !store.list().isEmpty());
-    attached.directory().ifPresent(this::warnOfTwoMounts);
+    attached.directory().ifPresent(home -> checkMounts(attached, home));
     long lacksThrough = Math.max(log.firstRetained() - 1, log.lacksThrough());
     long listed = store.list().stream().mapToLong(SnapshotId::slot).max().orElse(0);
     if (files.unlistedThrough() > listed) { // the store may be a part of that snapshot
@@ -76,17 +76,16 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     }
   }
 
-  private void warnOfTwoMounts(Path home) {
-    files
-        .directory()
-        .filter(log -> FileTrees.areOnTwoMounts(home, log))
-        .ifPresent(
-            log ->
-                LOG.warn(
-                    "each snapshot copies the whole store on disk while commands wait; put both on"
-                        + " one mount store={} log={}",
-                    home,
-                    log));
+  private void checkMounts(AttachedStore attached, Path home) {
+    Path log = files.directory().orElse(null);
+    if (log != null && FileTrees.areOnTwoMounts(home, log)) {
+      attached.onOtherMount();
+      LOG.warn(
+          "each snapshot copies the whole store on disk while commands wait; put both on"
+              + " one mount store={} log={}",
+          home,
+          log);
+    }
   }
 
   /** Restores the newest intact snapshot that is newer than the state, and returns it, or none. */

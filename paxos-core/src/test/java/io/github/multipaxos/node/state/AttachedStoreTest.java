@@ -3,6 +3,7 @@ package io.github.multipaxos.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
@@ -22,6 +23,8 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.replicated.ReplicatedState;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -216,6 +219,20 @@ class AttachedStoreTest {
     counter.otherState = null;
     open(DIRECTORY, 3).restore(new ByteArrayInputStream(withOtherState), FILES);
     assertThat(counter.restores).isOne();
+  }
+
+  @Test
+  void aStoreInsideSessionsIsRestoredBecauseOfThem() throws Exception {
+    advance(start(1), 10);
+    NodeSettings<String, Long> settings = Pages.settings("1=a:1", counter);
+    Identity self =
+        new Identity(settings.cluster(), settings.self(), DIRECTORY, new Boots(2, List.of(2L)));
+    var sessions = new SessionMachine<>(counter, Codec.longs(), SessionLimits.defaults());
+
+    AttachedStore store = AttachedStore.open(counter, sessions, self, new UserCode(settings));
+
+    assertThat(store.isKeptOver(9, true)).isFalse();
+    assertThat(store.whyNotKept(9, true)).contains("sessions").doesNotContain("Snapshot.NONE");
   }
 
   @Test

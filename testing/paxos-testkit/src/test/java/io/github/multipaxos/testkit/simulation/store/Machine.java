@@ -200,6 +200,23 @@ final class Machine {
     site.timeline().after(site.random().tailed(50 * Site.MILLIS, 300 * Site.MILLIS), this::start);
   }
 
+  /** Closes the node while the load and the other faults go on, and then ends its process. */
+  void stop() {
+    StoreNode closing = process;
+    if (closing == null) {
+      return;
+    }
+    site.count(this, "orderly stop");
+    long before = closing.node().details().snapshotSlot();
+    closing.node().close();
+    if (closing.node().details().snapshotSlot() > before) {
+      site.count(this, "snapshot at a stop");
+    }
+    if (closing.equals(process)) {
+      crash();
+    }
+  }
+
   void crashFor(long nanos) {
     downUntilNanos = site.timeline().nanos() + nanos;
     crash();

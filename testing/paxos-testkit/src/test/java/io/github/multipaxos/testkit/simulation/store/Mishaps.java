@@ -47,6 +47,9 @@ final class Mishaps {
             this::halt, this::crashAll, this::isolate, this::fill, this::damage, this::snapshot)
         .filter(it -> random.chance(0.65))
         .forEach(kinds::add);
+    if (cluster.kind().isWrapped()) { // Only then does an orderly stop take a snapshot.
+      kinds.addAll(List.of(Machine::stop, Machine::stop));
+    }
     cluster.machines().forEach(it -> it.setFaults(this::atDelicateStep, this::whenDown));
     ask(random.pick(List.of(50L, 120L)) * Site.MILLIS);
   }

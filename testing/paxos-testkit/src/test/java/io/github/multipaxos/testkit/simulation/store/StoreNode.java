@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation.store;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.message.Message;
@@ -55,7 +56,9 @@ final class StoreNode {
     this.watch = new StoreWatch(site, machine);
     this.store = new TableStore(machine.storePath(), machine.cluster().kind(), watch);
     this.threads = site.newLogThreads();
-    this.builder = PaxosNode.builder(store, Codec.longs()).diskState(store);
+    StateMachine<Long, Long> outermost =
+        machine.cluster().kind().isWrapped() ? new CountingWrapper(store) : store;
+    this.builder = PaxosNode.builder(outermost, Codec.longs()).diskState(store);
     this.process = site.place(builder, BACKGROUND_NANOS);
   }
 

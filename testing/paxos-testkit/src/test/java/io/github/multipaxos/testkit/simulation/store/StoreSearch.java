@@ -18,6 +18,7 @@ public final class StoreSearch {
 
   private final StoreSite site;
   private final Operator operator;
+  private final boolean isWrapped;
 
   /**
    * The result of a run.
@@ -36,6 +37,7 @@ public final class StoreSearch {
   private StoreSearch(long seed, boolean hasBadCommands) {
     this.site = new StoreSite(seed, hasBadCommands);
     this.operator = new Operator(site);
+    this.isWrapped = seed % 4 == 0 && !hasBadCommands;
   }
 
   /** Runs a seed. */
@@ -66,7 +68,8 @@ public final class StoreSearch {
             random.chance(0.7),
             random.chance(0.2),
             random.chance(0.7),
-            random.pick(List.of(1, 10, 40)));
+            random.pick(List.of(1, 10, 40)),
+            isWrapped);
     Cluster first = new Cluster(site, 'a', new History(site), kind);
     first.found(random.pick(List.of(1, 3, 3)));
     first.requireService();

@@ -49,6 +49,17 @@ class StoreSearchTest {
   }
 
   @Test
+  void findsNothingAlthoughWrappedMachinesTakeSnapshotsAtTheirStops() {
+    Coverage coverage = new Coverage();
+    for (long seed = 4; seed <= 12; seed += 4) {
+      StoreSearch.Outcome outcome = StoreSearch.run(seed);
+      assertThat(outcome.violation()).as("seed %s", seed).isEmpty();
+      coverage.add(outcome.coverage());
+    }
+    assertThat(coverage.counts()).containsKey("snapshot at a stop");
+  }
+
+  @Test
   void aSeedDeterminesItsRun() {
     assertThat(StoreSearch.run(FIRST).story()).isEqualTo(StoreSearch.run(FIRST).story());
   }

@@ -39,9 +39,14 @@ final class TableStore implements StateMachine<Long, Long>, DiskState {
    * @param hasHeapPart whether its snapshots have a stream too, so that the node ignores the marks
    * @param namesDirectory whether it implements {@link DiskState#ownDirectory}
    * @param bufferedCommands how many commands it keeps in memory
+   * @param isWrapped whether it runs inside a {@link CountingWrapper}
    */
   record Kind(
-      boolean hasMarks, boolean hasHeapPart, boolean namesDirectory, int bufferedCommands) {}
+      boolean hasMarks,
+      boolean hasHeapPart,
+      boolean namesDirectory,
+      int bufferedCommands,
+      boolean isWrapped) {}
 
   /** The manifest: the number of commands in the tables, their last mark, and the tables. */
   record Contents(int commands, String mark, List<String> tables) {
