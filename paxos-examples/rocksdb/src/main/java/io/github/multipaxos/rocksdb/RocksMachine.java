@@ -3,6 +3,7 @@ package io.github.multipaxos.rocksdb;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import java.io.InputStream;
@@ -51,6 +52,16 @@ public final class RocksMachine implements StateMachine<Command, Long> {
   /** Returns a value. Call it in a query. */
   public Optional<byte[]> value(String key) {
     return store.get(VALUE + key);
+  }
+
+  /** Returns the total size of the values in a range of keys. Never call it in a query. */
+  public long bytesBetween(PaxosNode<?, ?> node, String from, String to) {
+    return store.scan(
+        node,
+        RocksStore.DEFAULT_FAMILY,
+        VALUE + from,
+        VALUE + to,
+        entries -> entries.mapToLong(entry -> entry.getValue().length).sum());
   }
 
   /** Returns the sum of the hashes of all entries, without reading them. */

@@ -5,7 +5,9 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.DiskState;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.file.DirectoryLock;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -19,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -42,6 +47,7 @@ import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatchWithIndex;
@@ -50,7 +56,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keys and values in RocksDB, for a state machine. Read and write in {@code apply}; read in
- * queries.
+ * queries, or with {@link #scan} if the read is long.
  *
  * <p>There is no write-ahead log, because the node has one. A crash loses the latest slots together
  * with their marks, and the node applies them again. With several column families that holds only
@@ -91,6 +97,8 @@ public final class RocksStore implements DiskState, Closeable {
   /** How much the store keeps in memory while its disk is full, before it stops the node. */
   private static final long MAX_HELD_BYTES = 64 << 20;
 
+  private static final int MAX_SCAN_ATTEMPTS = 3;
+
   private final Path home;
   private final Path database;
   private final Options options =
@@ -119,6 +127,9 @@ public final class RocksStore implements DiskState, Closeable {
 
   /** All families of the open database, also those that only an earlier release has named. */
   private final Map<String, ColumnFamilyHandle> families = new LinkedHashMap<>();
+
+  /** The scans that have an iterator, which must be closed before the database. */
+  private final Set<Scan> scans = new HashSet<>();
 
   /** The tables that {@link #flush} has checked, or that it need not. */
   private volatile Set<String> knownTables = Set.of();
@@ -174,6 +185,123 @@ public final class RocksStore implements DiskState, Closeable {
           batch.getFromBatchAndDB(db(), family(family), reading, key.getBytes(UTF_8)));
     } catch (RocksDBException e) {
       throw new UncheckedIOException(failure("read", e));
+    }
+  }
+
+  /**
+   * Reads a range of keys on the calling thread, while the node goes on applying commands. The read
+   * is linearizable, and sees the state between two slots. Never call it in {@code apply}, a query
+   * or a callback of the node.
+   *
+   * <p>A restore does not wait for the reader. Its stream throws instead, and the reader is called
+   * again with the new state, so it must have no side effects and must let exceptions pass. While
+   * it runs, the files that it may need keep their space on the disk.
+   *
+   * @param node the node that has this store
+   * @param from the first key; keys are ordered by their bytes in UTF-8
+   * @param to the key before which the range ends
+   * @param reader computes the result from the entries, which it can read only until it returns
+   * @throws java.util.concurrent.CompletionException if {@link PaxosNode#read} fails, or the disk
+   *     is too full for the latest writes
+   * @throws IllegalStateException if restores have interrupted the reader three times
+   */
+  public <T> T scan(
+      PaxosNode<?, ?> node,
+      String family,
+      String from,
+      String to,
+      Function<Stream<Map.Entry<String, byte[]>>, T> reader) {
+    for (int attempt = 1; ; attempt++) {
+      try (Scan scan = new Scan(from, to)) {
+        RocksIterator state = node.read(Consistency.LINEARIZABLE, () -> pin(scan, family)).join();
+        return reader.apply(scan.entries(state));
+      } catch (ScanEnded e) {
+        if (attempt == MAX_SCAN_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** The query of a scan. A new iterator is a snapshot of the database, and reads nothing yet. */
+  private synchronized RocksIterator pin(Scan scan, String family) {
+    RocksDB open = db();
+    try {
+      if (batch.count() > 0 && !(isBehind && writeBatch())) { // an iterator would miss the batch
+        throw new UncheckedIOException(lackOfRoom());
+      }
+    } catch (RocksDBException e) {
+      throw new UncheckedIOException(failure("write", e));
+    }
+    if (scan.isOver) { // its read has timed out, and nobody would close the iterator
+      throw new ScanEnded();
+    }
+    RocksIterator iterator = open.newIterator(family(family), reading);
+    scan.add(iterator);
+    scans.add(scan);
+    return iterator;
+  }
+
+  /** Owns an iterator for each run of its query. Its lock is taken after that of the store. */
+  private final class Scan implements AutoCloseable {
+    private final byte[] from;
+    private final byte[] to;
+    private final List<RocksIterator> iterators = new ArrayList<>();
+    private boolean isOver; // guarded by the store
+
+    Scan(String from, String to) {
+      this.from = from.getBytes(UTF_8);
+      this.to = to.getBytes(UTF_8);
+    }
+
+    synchronized void add(RocksIterator iterator) {
+      iterators.add(iterator);
+    }
+
+    Stream<Map.Entry<String, byte[]>> entries(RocksIterator iterator) {
+      return Stream.iterate(step(iterator, true), Optional::isPresent, _ -> step(iterator, false))
+          .map(Optional::orElseThrow);
+    }
+
+    /** Holds the lock for one entry only, so that a restore never waits for the reader. */
+    private synchronized Optional<Map.Entry<String, byte[]>> step(
+        RocksIterator iterator, boolean isFirst) {
+      if (!iterator.isOwningHandle()) {
+        throw new ScanEnded();
+      } else if (isFirst) {
+        iterator.seek(from);
+      } else {
+        iterator.next();
+      }
+      try {
+        iterator.status(); // an error must not pass for the end of the range
+      } catch (RocksDBException e) {
+        throw new UncheckedIOException(failure("read", e));
+      }
+      return Optional.ofNullable(iterator.isValid() ? iterator.key() : null)
+          .filter(key -> Arrays.compareUnsigned(key, to) < 0)
+          .map(key -> Map.entry(new String(key, UTF_8), iterator.value()));
+    }
+
+    synchronized void release() {
+      iterators.forEach(RocksIterator::close);
+    }
+
+    @Override
+    public void close() {
+      synchronized (RocksStore.this) {
+        isOver = true;
+        scans.remove(this);
+        release();
+      }
+    }
+  }
+
+  private static final class ScanEnded extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    ScanEnded() {
+      super("the scan has ended, or its store was restored or closed; start another scan");
     }
   }
 
@@ -578,6 +706,7 @@ public final class RocksStore implements DiskState, Closeable {
 
   private void closeDatabase() {
     if (db != null) {
+      scans.forEach(Scan::release);
       db.close(); // and the handles of its families
       db = null;
       families.clear();
