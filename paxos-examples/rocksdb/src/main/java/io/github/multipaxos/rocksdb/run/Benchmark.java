@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "benchmark",
     description =
-        "Measures snapshots, starts and the joining of a member, with heaps of 256 MiB. Needs three"
-            + " times the largest size on disk.")
+        "Measures snapshots, restarts and the replacement of a member, with heaps of 256 MiB. Needs"
+            + " three times the largest size on disk.")
 final class Benchmark implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   @Spec
@@ -59,6 +59,9 @@ final class Benchmark implements Callable<Integer> {
       description = "The most that the new member fetches per second. Default: ${DEFAULT-VALUE}.")
   long transferRate;
 
+  @Option(names = "--sessions", description = "Wraps the state machine in a SessionMachine.")
+  boolean hasSessions;
+
   @Option(
       names = "--directory",
       description = "Where the temporary files go; on a real disk. Default: ${DEFAULT-VALUE}.")
@@ -73,12 +76,12 @@ final class Benchmark implements Callable<Integer> {
     }
     // Two members, and tables that compaction has replaced but a snapshot still holds.
     Main.requireSpace(directory, 3 * Math.min(Collections.max(sizes), 1L << 60) + (512 << 20));
+    var setup = new MemberProcess.Setup(transferRate, hasSessions);
     Map<String, List<String>> rows = new LinkedHashMap<>();
     try {
       for (long size : sizes) {
         try (Site site = Site.in(directory)) {
-          new Measurement(
-                  site, size, repeats, increments, transferRate, spec.commandLine().getErr())
+          new Measurement(site, size, repeats, increments, setup, spec.commandLine().getErr())
               .run()
               .forEach(
                   (name, cell) -> rows.computeIfAbsent(name, it -> new ArrayList<>()).add(cell));

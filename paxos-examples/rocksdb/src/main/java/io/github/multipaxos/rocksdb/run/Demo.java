@@ -39,11 +39,11 @@ final class Demo implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Main.requireSpace(directory, 3 * (2 * size + (256 << 20)));
-    long rate = PaxosConfig.defaults().transferBytesPerSecond();
+    var setup = new MemberProcess.Setup(PaxosConfig.defaults().transferBytesPerSecond(), false);
     try (Site site = Site.in(directory)) {
       String addresses = Loopback.members(3).toString();
       List<MemberProcess> members =
-          Stream.of(1, 2, 3).map(id -> new MemberProcess(site, id, addresses, rate)).toList();
+          Stream.of(1, 2, 3).map(id -> new MemberProcess(site, id, addresses, setup)).toList();
       say("starting three members, each with RocksDB and a heap of 256 MiB");
       MemberProcess.launchAll(members);
       run(members);

@@ -1,11 +1,12 @@
 package io.github.multipaxos.rocksdb.run;
 
-import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.rocksdb.Command;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /** Proposes a command every millisecond: in turn an increment, and a value under a random key. */
 final class Load {
@@ -15,7 +16,8 @@ final class Load {
   private static final int VALUE_BYTES = 1024;
   private static final int MAX_IN_FLIGHT = 1000;
 
-  private final PaxosNode<Command, Long> node;
+  private final Function<Command, CompletableFuture<?>> proposer;
+  private final long seed;
   private final long keys;
   private final Thread thread = new Thread(this::run, "load");
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
@@ -25,21 +27,22 @@ final class Load {
   private long lastResult = System.nanoTime();
   private long longestPause;
 
-  private Load(PaxosNode<Command, Long> node, long keys) {
-    this.node = node;
+  private Load(Function<Command, CompletableFuture<?>> proposer, long seed, long keys) {
+    this.proposer = proposer;
+    this.seed = seed;
     this.keys = keys;
   }
 
   /** Starts a load whose keys lie between those of the first {@code keys} generated values. */
-  static Load start(PaxosNode<Command, Long> node, long keys) {
-    Load load = new Load(node, keys);
+  static Load start(Function<Command, CompletableFuture<?>> proposer, long seed, long keys) {
+    Load load = new Load(proposer, seed, keys);
     load.thread.setDaemon(true);
     load.thread.start();
     return load;
   }
 
   private void run() {
-    SplittableRandom random = new SplittableRandom(node.details().appliedSlot());
+    SplittableRandom random = new SplittableRandom(seed);
     long due = System.nanoTime();
     for (boolean isIncrement = true; !isStopped; isIncrement = !isIncrement) {
       inFlight.acquireUninterruptibly();
@@ -57,7 +60,8 @@ final class Load {
 
   private void propose(Command command) {
     var _ =
-        node.propose(command)
+        proposer
+            .apply(command)
             .whenComplete(
                 (result, failure) -> {
                   if (failure != null) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The benchmark at one size: a cluster of one member, which a second one joins at the end. */
+/** The benchmark at one size: a cluster of one member, which a second one replaces at the end. */
 final class Measurement {
   private static final double MILLI = 1e6;
   private static final double SECOND = 1e9;
@@ -24,21 +24,26 @@ final class Measurement {
   private final long values;
   private final int repeats;
   private final int increments;
-  private final long transferRate;
+  private final MemberProcess.Setup setup;
   private final PrintWriter progress;
   private final long begin = System.nanoTime();
   private final Map<String, List<Double>> samples = new LinkedHashMap<>();
   private long count;
 
   Measurement(
-      Site site, long size, int repeats, int increments, long transferRate, PrintWriter progress) {
+      Site site,
+      long size,
+      int repeats,
+      int increments,
+      MemberProcess.Setup setup,
+      PrintWriter progress) {
     this.site = site;
-    this.member = new MemberProcess(site, 1, Loopback.members(1).toString(), transferRate);
+    this.member = new MemberProcess(site, 1, Loopback.members(1).toString(), setup);
     this.size = size;
     this.values = MemberProcess.valuesIn(size);
     this.repeats = repeats;
     this.increments = increments;
-    this.transferRate = transferRate;
+    this.setup = setup;
     this.progress = progress;
   }
 
@@ -50,7 +55,7 @@ final class Measurement {
     for (int i = 0; i < repeats; i++) {
       starts();
     }
-    join();
+    replace();
     Map<String, String> results = new LinkedHashMap<>();
     samples.forEach((name, all) -> results.put(name, summary(all)));
     return results;
@@ -94,7 +99,7 @@ final class Measurement {
     stopLoad();
   }
 
-  /** Each of the three starts finds the same log since the newest snapshot. */
+  /** Each start finds the same log since the newest snapshot, unless a stop has taken one. */
   private void starts() throws IOException, InterruptedException {
     member.ask(Request.SNAPSHOT);
     member.ask(Request.START_LOAD, values);
@@ -103,7 +108,9 @@ final class Measurement {
     MemberProcess.State state = member.read();
     member.kill();
     start("after kill -9", state);
+    long stopping = System.nanoTime();
     member.stop();
+    note("clean stop, ms", (System.nanoTime() - stopping) / MILLI);
     start("after a clean stop", state);
     member.stop();
     TemporaryDirectory.remove(member.store());
@@ -118,9 +125,9 @@ final class Measurement {
     requireEqual("the state " + when, expected, member.read());
   }
 
-  private void join() throws IOException, InterruptedException {
+  private void replace() throws IOException, InterruptedException {
     String address = "127.0.0.1:" + Loopback.freePort();
-    MemberProcess joiner = new MemberProcess(site, 2, address, transferRate);
+    MemberProcess joiner = new MemberProcess(site, 2, address, setup);
     joiner.launch();
     member.ask(Request.START_LOAD, values);
     member.awaitIncrements(increments);
@@ -134,11 +141,16 @@ final class Measurement {
       Thread.sleep(50);
     }
     joiner.ask(Request.READ);
-    note("a member joins, s", (System.nanoTime() - asked) / SECOND);
+    long joinNanos = System.nanoTime() - asked;
+    note("a member joins, s", joinNanos / SECOND);
     note("it receives, MiB", joiner.ask(Request.RECEIVED)[0] / MIB);
     note("longest pause meanwhile, ms", member.ask(Request.PAUSE)[0] / MILLI);
     stopLoad();
     requireEqual("the state of the new member", member.read(), joiner.read());
+    long removing = System.nanoTime();
+    joiner.ask(Request.REMOVE, member.id());
+    requireEqual("the count after the removal", count, joiner.read().count());
+    note("a member is replaced, s", (joinNanos + System.nanoTime() - removing) / SECOND);
   }
 
   private void stopLoad() throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package io.github.multipaxos.rocksdb.run;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.rocksdb.CompressionType.NO_COMPRESSION;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
@@ -10,6 +11,9 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.rocksdb.Command;
 import io.github.multipaxos.rocksdb.RocksMachine;
 import io.github.multipaxos.rocksdb.RocksStore;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
 import io.github.multipaxos.transport.netty.NettyTransport;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
 import org.rocksdb.SstPartitionerFixedPrefixFactory;
@@ -31,26 +36,44 @@ final class MemberMain implements Answers {
   private static final int VALUES_PER_COMMAND = 256;
   private static final long[] DONE = {};
 
-  private final PaxosNode<Command, Long> node;
+  private final PaxosNode<?, ?> node;
+  private final Function<Command, CompletableFuture<?>> proposer;
   private final RocksStore store;
   private final RocksMachine machine;
   private @Nullable Load load;
   private CompletableFuture<?> admission = new CompletableFuture<>();
 
-  private MemberMain(Path data, int id, String members, long transferRate) throws IOException {
+  private MemberMain(Path data, int id, String members, long transferRate, boolean hasSessions)
+      throws IOException {
+    store = new RocksStore(data.resolve(STORE), MemberMain::tune);
+    machine = new RocksMachine(store);
+    if (hasSessions) {
+      var sessions = new SessionMachine<>(machine, Codec.longs(), SessionLimits.defaults());
+      var builder = PaxosNode.builder(sessions, SessionCommand.codec(Command.CODEC));
+      var started = start(builder, data, id, members, transferRate);
+      node = started;
+      proposer = command -> started.propose(new SessionCommand.Plain<>(command));
+    } else {
+      var started =
+          start(PaxosNode.builder(machine, Command.CODEC), data, id, members, transferRate);
+      node = started;
+      proposer = started::propose;
+    }
+  }
+
+  private <C, R> PaxosNode<C, R> start(
+      PaxosNode.Builder<C, R> builder, Path data, int id, String members, long transferRate)
+      throws IOException {
     PaxosConfig config =
         PaxosConfig.builder()
             .operationTimeout(Duration.ofMinutes(2))
             .transferBytesPerSecond(transferRate)
             .build();
-    store = new RocksStore(data.resolve(STORE), MemberMain::tune);
-    machine = new RocksMachine(store);
-    PaxosNode.Builder<Command, Long> builder =
-        PaxosNode.builder(machine, Command.CODEC)
-            .diskState(store)
-            .log(FileLog.in(data.resolve(LOG)))
-            .transport(NettyTransport.create())
-            .config(config);
+    builder
+        .diskState(store)
+        .log(FileLog.in(data.resolve(LOG)))
+        .transport(NettyTransport.create())
+        .config(config);
     if (members.contains("=")) {
       builder.self(id).members(members);
     } else {
@@ -59,18 +82,20 @@ final class MemberMain implements Answers {
     if (Files.exists(data.resolve(LOG))) {
       builder.existing();
     }
-    node = builder.start();
+    return builder.start();
   }
 
   /**
-   * Takes the directory of the site, the id, the members (or only the own address, to join), and
-   * the bytes per second of a transfer.
+   * Takes the directory of the site, the id, the members (or only the own address, to join), the
+   * bytes per second of a transfer, and whether to use sessions.
    */
   public static void main(String[] arguments) {
     Path site = Path.of(arguments[0]);
     int id = Integer.parseInt(arguments[1]);
     long rate = Long.parseLong(arguments[3]);
-    Answers.serve(site, () -> new MemberMain(directory(site, id), id, arguments[2], rate));
+    boolean hasSessions = Boolean.parseBoolean(arguments[4]);
+    Answers.serve(
+        site, () -> new MemberMain(directory(site, id), id, arguments[2], rate, hasSessions));
   }
 
   static Path directory(Path site, int id) {
@@ -112,12 +137,12 @@ final class MemberMain implements Answers {
         long end = Long.parseLong(words[1]);
         for (long next = Long.parseLong(words[0]); next < end; next += VALUES_PER_COMMAND) {
           int count = (int) Math.min(VALUES_PER_COMMAND, end - next);
-          node.propose(new Command.Generate(next, count)).join();
+          proposer.apply(new Command.Generate(next, count)).join();
         }
         yield DONE;
       }
       case START_LOAD -> {
-        load = Load.start(node, Long.parseLong(words[0]));
+        load = Load.start(proposer, node.details().appliedSlot(), Long.parseLong(words[0]));
         yield DONE;
       }
       case TALLY -> tally();
@@ -143,6 +168,10 @@ final class MemberMain implements Answers {
         yield DONE;
       }
       case IS_ADMITTED -> new long[] {admission.getNow(null) == null ? 0 : 1};
+      case REMOVE -> {
+        node.changeMembers(to -> to.remove(Integer.parseInt(words[0]))).join();
+        yield DONE;
+      }
       case RECEIVED ->
           new long[] {
             node.details().peers().values().stream()

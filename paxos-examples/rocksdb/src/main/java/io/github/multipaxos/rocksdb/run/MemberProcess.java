@@ -25,8 +25,11 @@ final class MemberProcess {
   private final Path directory;
   private final int id;
   private final String members;
-  private final long transferRate;
+  private final Setup setup;
   private @Nullable ReplicaProcess process;
+
+  /** The bytes per second of a transfer, and whether the state machine is wrapped. */
+  record Setup(long transferRate, boolean hasSessions) {}
 
   /** The nanoseconds from the launch until the node had started, and until it answered a read. */
   record Start(long startedNanos, long readyNanos) {}
@@ -46,12 +49,12 @@ final class MemberProcess {
   }
 
   /** See {@link MemberMain#main} for the arguments. */
-  MemberProcess(Site site, int id, String members, long transferRate) {
+  MemberProcess(Site site, int id, String members, Setup setup) {
     this.site = site;
     this.directory = MemberMain.directory(site.directory(), id);
     this.id = id;
     this.members = members;
-    this.transferRate = transferRate;
+    this.setup = setup;
   }
 
   int id() {
@@ -84,7 +87,7 @@ final class MemberProcess {
             // A killed process leaves its copy of RocksDB's native library behind.
             .add("-Djava.io.tmpdir=" + Files.createDirectories(directory))
             .main(MemberMain.class)
-            .add(site.directory(), id, members, transferRate);
+            .add(site.directory(), id, members, setup.transferRate(), setup.hasSessions());
     process = site.start("member-" + id, jvm);
     process.bePatient();
   }

@@ -20,6 +20,8 @@ enum Request {
   ADMIT,
   /** Answers 1 if that member has been added, otherwise 0. */
   IS_ADMITTED,
+  /** Removes the member with the given id. */
+  REMOVE,
   /** Answers the bytes received from peers. */
   RECEIVED
 }

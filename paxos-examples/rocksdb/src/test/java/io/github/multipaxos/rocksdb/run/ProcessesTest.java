@@ -32,8 +32,9 @@ class ProcessesTest {
   void membersThatAreKilledUnderLoadCountEachIncrementOnce() throws Exception {
     try (Site site = Site.in(directory)) {
       String addresses = Loopback.members(3).toString();
+      var setup = new MemberProcess.Setup(1 << 30, false);
       List<MemberProcess> members =
-          Stream.of(1, 2, 3).map(id -> new MemberProcess(site, id, addresses, 1 << 30)).toList();
+          Stream.of(1, 2, 3).map(id -> new MemberProcess(site, id, addresses, setup)).toList();
       MemberProcess.launchAll(members);
       MemberProcess client = members.get(0);
       client.read();
@@ -80,13 +81,15 @@ class ProcessesTest {
         run(
             "benchmark",
             "--sizes=4m",
+            "--sessions",
             "--repeats=1",
             "--increments=50",
             "--directory=" + directory);
 
     assertThat(exitCode).as("%s", output).isZero();
     assertThat(output.toString())
-        .contains("| state, MiB | 4.", "| start after kill -9, ms |", "| a member joins, s |");
+        .contains(
+            "| state, MiB | 4.", "| start after kill -9, ms |", "| a member is replaced, s |");
     assertThat(directory).isEmptyDirectory();
   }
 
