@@ -1,5 +1,6 @@
 package io.github.multipaxos;
 
+import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.files.UnfinishedFile;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
@@ -13,12 +14,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -26,7 +25,11 @@ import java.util.zip.CRC32C;
 /**
  * The header at the beginning of a backup. The header is followed by a snapshot of the replicated
  * state. {@link PaxosNode#backup} takes a backup, and {@code paxos restore} creates a new cluster
- * from a backup.
+ * from a backup. {@link PaxosNode#adopt} makes one from data that no cluster has had.
+ *
+ * <p>The backup of a plain state machine also restores into the same machine with sessions or
+ * remote clients, which begin without a session. The node cannot tell two plain state machines
+ * apart, unless they use {@code CborSnapshots}.
  *
  * <p>A session that is in the backup stays in the restored cluster until it expires, but a client
  * of a {@code Replica} or of another {@code Endpoint} cannot continue it. A client of your own
@@ -50,7 +53,6 @@ public record Backup(
   private static final int MAGIC = 0x4D505842; // "MPXB"
   private static final int VERSION = 1;
   private static final int BUFFER_BYTES = 1 << 16;
-  private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
   /** Returns the encoded header, which ends with a checksum of its own. */
   public byte[] header() {
@@ -131,45 +133,18 @@ public record Backup(
    */
   public static Backup save(InputStream from, Path file) throws IOException {
     Path target = file.toAbsolutePath();
-    requireNew(target);
+    UnfinishedFile.requireNew(target);
     try (UnfinishedFile unfinished = UnfinishedFile.create(target)) {
       Backup saved = readHeader(from);
       OutputStream to = Channels.newOutputStream(unfinished.channel());
       to.write(saved.header());
       saved.copyContent(from, to);
       unfinished.finish();
-      force(target.getParent());
+      FileTrees.syncNames(target.getParent());
       return saved;
     } catch (FileAlreadyExistsException e) {
-      requireNew(target); // throws with a more helpful message
+      UnfinishedFile.requireNew(target); // throws with a more helpful message
       throw e;
-    }
-  }
-
-  /**
-   * Checks that a backup can be saved to a file.
-   *
-   * @throws FileAlreadyExistsException if the file exists
-   * @throws NoSuchFileException if its directory does not exist
-   */
-  static void requireNew(Path file) throws IOException {
-    Path directory = file.toAbsolutePath().getParent();
-    if (Files.exists(file)) {
-      throw new FileAlreadyExistsException(
-          file + " exists already, and a backup never replaces a file; choose another name");
-    }
-    if (directory == null || !Files.isDirectory(directory)) {
-      throw new NoSuchFileException(directory + " is not a directory; create it first");
-    }
-  }
-
-  /** Syncs the directory, so that the name of the new file survives a power cut. */
-  private static void force(Path directory) throws IOException {
-    if (WINDOWS) {
-      return; // directories cannot be opened there; NTFS journals file names
-    }
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 

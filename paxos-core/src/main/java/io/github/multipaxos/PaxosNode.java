@@ -4,6 +4,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.node.state.Adoption;
 import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One member of a cluster that replicates a state machine. Thread-safe.
@@ -92,6 +94,31 @@ public interface PaxosNode<C, R> extends AutoCloseable {
    */
   static <C, R> Builder<C, R> witness() {
     return NodeHandle.witness();
+  }
+
+  /**
+   * Makes a {@link Backup} from the data of a plain state machine that no cluster has had, such as
+   * an existing database. {@code paxos restore} creates a cluster from it. The data is read once,
+   * and never changed. The file appears only when it is complete.
+   *
+   * <p>Close the store first, or pass a checkpoint of it. A store is refused if one of its files is
+   * locked, or gets another length or time of modification. That misses a lock which this process
+   * holds in native code, and on Unix reading the file releases such a lock.
+   *
+   * <p>The cluster begins at the newest feature level of this library. Its {@link Tokens} exceed
+   * the present time in microseconds.
+   *
+   * @param store the directory that {@link DiskState#restoreFrom} is to get; null without a store
+   * @param state what {@link StateMachine#restore} is to read, without the part of any wrapper;
+   *     {@link Snapshot#NONE} if the store holds the whole state
+   * @param commandVersion the {@linkplain StateMachine#newestCommandVersion command version} whose
+   *     form the data has, usually 1. The cluster begins at this version
+   * @param file the backup to write, outside the store
+   * @throws IOException if {@code file} exists, if there is no data, or if the store is refused
+   */
+  static Backup adopt(@Nullable Path store, Snapshot state, int commandVersion, Path file)
+      throws IOException {
+    return new Adoption(store, state, commandVersion).writeTo(file);
   }
 
   /**

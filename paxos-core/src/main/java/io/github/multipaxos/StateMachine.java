@@ -204,8 +204,9 @@ public interface StateMachine<C, R> {
    * <p>Two state machines are of the same <em>kind</em> if they have the same wrappers. A {@code
    * TableMachine}, a {@code RecordMachine}, a {@code ServiceMachine} and the lock service all run
    * in {@code OwningSessions}, and so have the same kind. A node refuses the data and the
-   * connections of another kind. Both checks are off if you give the node a codec of your own in
-   * place of the wrapper's codec, or around it.
+   * connections of another kind, but a {@link Backup} without wrappers may gain sessions. Both
+   * checks are off if you give the node a codec of your own in place of the wrapper's codec, or
+   * around it.
    *
    * <p>A node records its kind in the file {@code fact-kind} in its data directory, and also in
    * snapshots and backups. A custom log stores the kind only if it implements {@code facts()}. If a

@@ -52,7 +52,7 @@ public final class FileTrees {
     return files;
   }
 
-  private static String nameOf(Path path, Path directory) {
+  static String nameOf(Path path, Path directory) {
     return directory.relativize(path).toString().replace(File.separatorChar, '/');
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -41,6 +42,26 @@ public final class UnfinishedFile implements Closeable {
     this.target = target;
     this.path = path;
     this.channel = channel;
+  }
+
+  /**
+   * Checks that a backup can be saved to an absolute path.
+   *
+   * @throws FileAlreadyExistsException if the file exists
+   * @throws NoSuchFileException if its directory does not exist
+   */
+  public static void requireNew(Path file) throws IOException {
+    Path directory = file.getParent();
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new FileAlreadyExistsException(
+          file.toString(),
+          null,
+          "it exists already, and a backup never replaces a file; choose another name");
+    }
+    if (directory == null || !Files.isDirectory(directory)) {
+      throw new NoSuchFileException(
+          String.valueOf(directory), null, "it is not a directory; create it first");
+    }
   }
 
   /**

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps an {@link OwningStateMachine}: applies each command of a session exactly once, as {@link
- * SessionMachine} does, and tells the state machine whose command it is and when a session ends.
- * For new clusters only: its commands and snapshots differ from those of a {@code SessionMachine}.
+ * SessionMachine} does, and tells the state machine whose command it is and when a session ends. It
+ * cannot replace a {@code SessionMachine}, whose commands and snapshots differ.
  *
  * <pre>{@code
  * var sessions = new OwningSessions<>(new Seats(), Reply.CODEC, SessionLimits.defaults());
@@ -294,6 +294,14 @@ public final class OwningSessions<C, R> extends Wrapper.Described
   @Override
   public StateMachine<?, ?> innermost() {
     return machine.innermost();
+  }
+
+  @Override
+  protected void clearSessions() {
+    sessionMillis = 0;
+    replicatedMillis = 0;
+    keys.clear();
+    sessions.clearSessions();
   }
 
   @Override

@@ -320,6 +320,11 @@ public final class SessionMachine<C, R> extends Wrapper.Described
   }
 
   @Override
+  protected void clearSessions() {
+    table = new SessionTable(limits);
+  }
+
+  @Override
   protected Wrapper describe() {
     return new Wrapper("sessions", machine, this::digestAround, answers);
   }

@@ -27,9 +27,10 @@
  *
  * <h2>Add sessions to a plain state machine</h2>
  *
- * <p>Wrap your state machine and the codec of its commands. <b>Do this before the first start of
- * the cluster</b>, because the wrapper changes the format of the stored data. The first codec below
- * encodes the results, which the session stores for retries. The second encodes the commands.
+ * <p>Wrap your state machine and the codec of its commands. The wrapper changes the format of the
+ * stored data, so <b>a cluster that has data must be restored from a {@link
+ * io.github.multipaxos.Backup}</b> to gain it. The first codec below encodes the results, which the
+ * session stores for retries. The second encodes the commands.
  *
  * <pre>{@code
  * var machine = new SessionMachine<>(new Counter(), Codec.longs(), SessionLimits.defaults());

@@ -56,12 +56,22 @@ public record Wrapper(
 
     /** Returns the description of this wrapper. */
     protected abstract Wrapper describe();
+
+    /** Forgets the sessions of this wrapper, if it has any. The wrapped state stays as it is. */
+    protected void clearSessions() {}
   }
 
   /** The codec of the commands of a wrapper. */
   public interface Format<C> extends Codec<C> {
     /** Returns the {@link Wrapper#kind} whose commands this codec writes. */
     String kind();
+  }
+
+  /** Has a wrapper of the library forget its sessions, and returns the state machine inside. */
+  public static StateMachine<?, ?> clear(StateMachine<?, ?> machine) {
+    Described wrapper = (Described) machine;
+    wrapper.clearSessions();
+    return wrapper.describe().wrapped();
   }
 
   /** Returns the description of a state machine; empty if it is no wrapper of the library. */

@@ -91,8 +91,12 @@ public final class RecordedKind {
               + ", of the class "
               + settings.machine().innermost().getClass().getName()
               + ". Nothing is lost: start it with the state machine, the codec and the release that"
-              + " the cluster has had. Another kind needs a new cluster with empty data directories,"
-              + " or a new group. If your class wraps that kind or converts its data on purpose,"
+              + " the cluster has had. "
+              + (MachineKind.mayGainSessions(settings, recorded)
+                  ? "To add sessions or remote clients, restore a backup into a new cluster"
+                      + " (docs/operate/backup.md#add-sessions-or-remote-clients)"
+                  : "Another kind needs a new cluster with empty data directories, or a new group")
+              + ". If your class wraps that kind or converts its data on purpose,"
               + " return the wrapped state machine from its innermost(). If a start with the wrong application has recorded that kind, delete the file fact-kind (docs/use/plain.md)",
           null);
     }

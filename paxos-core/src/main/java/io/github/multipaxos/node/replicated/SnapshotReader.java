@@ -12,6 +12,7 @@ import io.github.multipaxos.node.guard.RecordedKind;
 import io.github.multipaxos.node.state.AttachedStore;
 import io.github.multipaxos.node.state.Checkpoint;
 import io.github.multipaxos.node.state.DeletedCode;
+import io.github.multipaxos.node.state.MachineKind;
 import io.github.multipaxos.node.state.MachineSnapshots;
 import io.github.multipaxos.node.state.RestoreInput;
 import io.github.multipaxos.node.state.StartedMachines;
@@ -157,7 +158,9 @@ final class SnapshotReader {
     Checkpoint from = readCheckpoint(data);
     requireSameMembers(from.configuration(), configuration);
     requireSupport(from.configuration());
-    kind.require(from.written().kind(), "snapshot");
+    if (!MachineKind.gainsSessions(settings, from)) {
+      kind.require(from.written().kind(), "snapshot");
+    }
     requireSameClass(from.names());
     deleted.beforeRestore(from);
     return from;

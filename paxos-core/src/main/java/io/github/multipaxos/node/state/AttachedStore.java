@@ -156,8 +156,8 @@ public final class AttachedStore {
       throw new StateMachineFailure(
           "the store on disk has files that this node has not written, such as "
               + earlierFile
-              + ". They were not changed. Check the path; or move the store's files away, and load"
-              + " their data with commands",
+              + ". They were not changed. Check the path; or give the node an empty store. To keep"
+              + " their data, see 'paxos adopt'",
           null);
     }
   }

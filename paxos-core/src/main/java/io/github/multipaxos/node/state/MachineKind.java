@@ -2,6 +2,7 @@ package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -24,6 +25,9 @@ public record MachineKind(String words) {
 
   private static final String PLAIN = "plain";
 
+  /** The kind of a state machine without a wrapper. */
+  public static final MachineKind BARE = new MachineKind(PLAIN);
+
   /** Returns the kind with which a node is started. */
   @SuppressWarnings("ReferenceEquality") // a wrapper returns another object
   public static MachineKind of(NodeSettings<?, ?> node) {
@@ -43,6 +47,22 @@ public record MachineKind(String words) {
     String codec = node.codec() instanceof Wrapper.Format<?> format ? format.kind() : PLAIN;
     boolean hasItsCodec = words.indexOf(codec) == 0;
     return hasItsCodec ? new MachineKind(words.toString()) : UNKNOWN;
+  }
+
+  /**
+   * Returns whether a node puts sessions around the state of a snapshot that has none. Only the
+   * snapshot with which a restored cluster begins allows that, because the log after any other has
+   * commands without sessions. The state machine of a {@code Replica} has never been a plain one.
+   */
+  public static boolean gainsSessions(NodeSettings<?, ?> node, Checkpoint snapshot) {
+    return snapshot.prefixes().endsWithJump() && mayGainSessions(node, snapshot.written().kind());
+  }
+
+  /** Returns whether a node could put its sessions around a backup of this kind. */
+  public static boolean mayGainSessions(NodeSettings<?, ?> node, MachineKind backup) {
+    return backup.equals(BARE)
+        && of(node).words.matches("(owning-)?sessions/(plain)?")
+        && Sampler.inside(node.machine()).isEmpty();
   }
 
   /** Returns whether state machines of the two kinds cannot read each other's data. */

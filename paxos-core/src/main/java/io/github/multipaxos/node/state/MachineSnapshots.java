@@ -235,6 +235,8 @@ public final class MachineSnapshots {
       throws IOException, StateMachineFailure {
     Checkpoint.Written written = library.written();
     SnapshotContext context = SnapshotContext.ofRestore(mayDrop(own, library.names(), written));
+    WatchedMachine<?, ?> reader =
+        MachineKind.gainsSessions(settings, library) ? machine.insideClearedWrapper() : machine;
     DataInputStream unclosable =
         new DataInputStream(in) {
           @Override
@@ -244,7 +246,7 @@ public final class MachineSnapshots {
         context.around(
             () -> {
               try {
-                machine.restore(unclosable);
+                reader.restore(unclosable);
               } catch (IOException e) {
                 throw explained(e, written, context);
               } finally {
@@ -275,7 +277,7 @@ public final class MachineSnapshots {
       sampler.onRestored(written.hazard());
     }
     if (context.dropped() != null) {
-      if (machine.digest() != written.digest()) {
+      if (reader.digest() != written.digest()) {
         throw new IOException(
             "this release lacks the component "
                 + context.dropped()

@@ -4,6 +4,7 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.node.base.Activity;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -138,6 +139,11 @@ public final class WatchedMachine<C, R> {
     } finally {
       leave(before);
     }
+  }
+
+  /** Clears the wrapper of the library that this machine is, and returns the machine inside. */
+  WatchedMachine<?, ?> insideClearedWrapper() {
+    return new WatchedMachine<>(Wrapper.clear(machine), userCode);
   }
 
   public StateMachine<?, ?> innermost() {

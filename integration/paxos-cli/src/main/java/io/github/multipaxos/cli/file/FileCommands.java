@@ -58,9 +58,9 @@ public final class FileCommands {
   }
 
   /**
-   * Adds {@code recover}, {@code migrate}, {@code restore}, {@code export} and {@code log}, and
-   * installs the error handlers. Add all other subcommands first, because the handlers apply only
-   * to those already added.
+   * Adds {@code recover}, {@code migrate}, {@code adopt}, {@code restore}, {@code export} and
+   * {@code log}, and installs the error handlers. Add all other subcommands first, because the
+   * handlers apply only to those already added.
    *
    * @param json writes maps, lists, strings, numbers and booleans as JSON
    */
@@ -74,6 +74,7 @@ public final class FileCommands {
     return paxos
         .addSubcommand(new RecoverCommand(new JsonOption(json)))
         .addSubcommand(new MigrateCommand(new JsonOption(json)))
+        .addSubcommand(new AdoptCommand(new JsonOption(json)))
         .addSubcommand(new RestoreCommand(new JsonOption(json)))
         .addSubcommand(new ExportCommand(new JsonOption(json), decoders))
         .addSubcommand(LogCommand.commandLine(json, decoders))
