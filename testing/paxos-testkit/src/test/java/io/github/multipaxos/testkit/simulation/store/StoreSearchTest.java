@@ -51,7 +51,7 @@ class StoreSearchTest {
   @Test
   void findsNothingAlthoughWrappedMachinesTakeSnapshotsAtTheirStops() {
     Coverage coverage = new Coverage();
-    for (long seed = 4; seed <= 12; seed += 4) {
+    for (long seed = 16; seed <= 24; seed += 4) {
       StoreSearch.Outcome outcome = StoreSearch.run(seed);
       assertThat(outcome.violation()).as("seed %s", seed).isEmpty();
       coverage.add(outcome.coverage());
