@@ -11,6 +11,10 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.concurrent to
       io.github.multipaxos.host,
       io.github.multipaxos.log;
+  exports io.github.multipaxos.encoding to
+      io.github.multipaxos.log,
+      io.github.multipaxos.testkit,
+      io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.failure to
       io.github.multipaxos.client,
       io.github.multipaxos.codec,
@@ -149,5 +153,6 @@ module io.github.multipaxos.core {
       io.github.multipaxos.replica,
       io.github.multipaxos.testkit;
 
+  uses io.github.multipaxos.encoding.MessageCodec;
   uses io.github.multipaxos.node.handle.StatusPort.Provider;
 }

@@ -21,8 +21,6 @@ module io.github.multipaxos.log {
       io.github.multipaxos.cli;
   exports io.github.multipaxos.log.memory to
       io.github.multipaxos.testkit;
-  exports io.github.multipaxos.log.record to
-      io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.shared to
       io.github.multipaxos.host,
       io.github.multipaxos.spring;

@@ -27,4 +27,7 @@ module io.github.multipaxos.transport.netty {
   exports io.github.multipaxos.transport.netty.tls;
   exports io.github.multipaxos.transport.netty.wire to
       io.github.multipaxos.testkit;
+
+  provides io.github.multipaxos.encoding.MessageCodec with
+      io.github.multipaxos.transport.netty.wire.FramedMessages;
 }

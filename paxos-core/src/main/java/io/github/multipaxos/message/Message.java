@@ -1,6 +1,7 @@
 package io.github.multipaxos.message;
 
 import io.github.multipaxos.collection.SortedMaps;
+import io.github.multipaxos.encoding.MessageCodec;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.StateHash;
@@ -19,6 +20,27 @@ public sealed interface Message {
   /** Returns the approximate size of this message in memory and on the wire, in bytes. */
   default long bytes() {
     return 128;
+  }
+
+  /**
+   * Returns this message as the library's own transport sends it, with a checksum. Every release
+   * that can be in one cluster with this one reads these bytes.
+   *
+   * @throws IllegalStateException if {@code paxos-transport-netty}, which has the encoding, is
+   *     missing
+   */
+  default byte[] toBytes() {
+    return MessageCodec.find().toBytes(this);
+  }
+
+  /**
+   * Returns the message whose {@link #toBytes} these are. Does not keep the array.
+   *
+   * @throws IllegalArgumentException if the bytes are not exactly one intact message
+   * @throws IllegalStateException if {@code paxos-transport-netty} is missing
+   */
+  static Message fromBytes(byte[] bytes) {
+    return MessageCodec.find().fromBytes(bytes);
   }
 
   /**

@@ -1,6 +1,5 @@
 /**
- * The value types for the messages that nodes exchange. The transport defines their format on the
- * wire.
+ * The value types for the messages that nodes exchange.
  *
  * <p>Read {@link io.github.multipaxos.message.Message}: first the four messages of Paxos (prepare,
  * promise, accept, accepted), then those that make it efficient (chosen, heartbeat). The messages

@@ -1,5 +1,6 @@
 package io.github.multipaxos.record;
 
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Vote;
@@ -12,6 +13,23 @@ public sealed interface LogRecord {
 
   /** Returns the approximate size of this record in bytes, for memory limits. */
   long bytes();
+
+  /**
+   * Returns this record as the library's own log stores it. Later releases read these bytes. They
+   * have no checksum, so your storage must detect damage.
+   */
+  default byte[] toBytes() {
+    return RecordCodec.toBytes(this);
+  }
+
+  /**
+   * Returns the record whose {@link #toBytes} these are. Does not keep the array.
+   *
+   * @throws IllegalArgumentException if the bytes are not exactly one record
+   */
+  static LogRecord fromBytes(byte[] bytes) {
+    return RecordCodec.fromBytes(bytes);
+  }
 
   /**
    * A promise never to vote, in any slot, in a ballot lower than {@code ballot} (rule A1).

@@ -1,5 +1,5 @@
 /**
- * The records that a node writes to its durable log. The log defines their format on disk.
+ * The records that a node writes to its durable log.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}.
  */

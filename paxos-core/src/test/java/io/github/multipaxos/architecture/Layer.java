@@ -8,8 +8,10 @@ import java.util.Optional;
 enum Layer {
   COLLECTION("collection"),
   MODEL("model", "collection"),
-  MESSAGE("message", "model", "collection"),
-  RECORD("record", "model", "collection"),
+  MESSAGE("message", "model", "collection", "encoding"),
+  RECORD("record", "model", "collection", "encoding"),
+  /** The bytes of messages and records, which convert themselves through this layer. */
+  ENCODING("encoding", "model", "message", "record"),
   PROTOCOL("protocol", "model", "message", "record", "collection"),
   SPI("spi", "model", "message", "record"),
   LOGGING("logging"),

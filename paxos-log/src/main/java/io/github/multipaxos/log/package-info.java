@@ -17,7 +17,7 @@
  *   <dt>{@code snapshot}
  *   <dd>snapshot files
  *   <dt>{@code record}
- *   <dd>record encoding
+ *   <dd>the highest ballot and slots of the records
  *   <dt>{@code segment}
  *   <dd>segment files, and which slots they contain
  *   <dt>{@code frame}

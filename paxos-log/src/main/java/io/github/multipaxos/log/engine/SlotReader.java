@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.engine;
 
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.files.DiskErrors;
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.file.FileErrors;
@@ -11,7 +12,6 @@ import io.github.multipaxos.log.frame.FrameHeader;
 import io.github.multipaxos.log.frame.LogFrameReader;
 import io.github.multipaxos.log.frame.LogFrameReader.Integrity;
 import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
-import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SegmentHeader;

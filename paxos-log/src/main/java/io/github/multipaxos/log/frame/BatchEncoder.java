@@ -1,8 +1,8 @@
 package io.github.multipaxos.log.frame;
 
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.format.LogOwner;
-import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.segment.SegmentOffset;
 import io.github.multipaxos.log.segment.SlotIndex;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.log.frame;
 
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.log.format.LogFormat;
-import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.log.segment.SegmentOffset;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

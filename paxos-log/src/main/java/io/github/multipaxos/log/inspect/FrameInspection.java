@@ -1,7 +1,7 @@
 package io.github.multipaxos.log.inspect;
 
+import io.github.multipaxos.encoding.MalformedRecordException;
 import io.github.multipaxos.log.frame.FrameHeader;
-import io.github.multipaxos.log.record.MalformedRecordException;
 import io.github.multipaxos.log.record.RecordMaxima;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

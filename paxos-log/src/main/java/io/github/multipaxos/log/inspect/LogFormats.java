@@ -1,12 +1,12 @@
 package io.github.multipaxos.log.inspect;
 
+import io.github.multipaxos.encoding.MalformedRecordException;
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.log.identity.DualCopyFile;
 import io.github.multipaxos.log.identity.IdentityCopy;
 import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.log.identity.PeersCopy;
 import io.github.multipaxos.log.identity.PeersFile;
-import io.github.multipaxos.log.record.MalformedRecordException;
-import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.record.LogRecord;
 import java.nio.ByteBuffer;
 

@@ -1,6 +1,6 @@
 package io.github.multipaxos.log.legacy;
 
-import io.github.multipaxos.log.record.MalformedRecordException;
+import io.github.multipaxos.encoding.MalformedRecordException;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;

@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.record;
 
+import io.github.multipaxos.encoding.MalformedRecordException;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.record.LogRecord;

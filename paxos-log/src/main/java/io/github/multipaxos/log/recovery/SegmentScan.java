@@ -1,12 +1,12 @@
 package io.github.multipaxos.log.recovery;
 
+import io.github.multipaxos.encoding.MalformedRecordException;
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.frame.FaultTolerantReader;
 import io.github.multipaxos.log.frame.FrameHeader;
 import io.github.multipaxos.log.frame.LogFrameReader.Integrity;
 import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
-import io.github.multipaxos.log.record.MalformedRecordException;
-import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SlotIndex;

@@ -4,6 +4,8 @@ import static io.github.multipaxos.log.fixture.TestRecords.ballot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.encoding.MalformedRecordException;
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;

@@ -15,6 +15,8 @@ import static io.github.multipaxos.system.formats.Values.stopSign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.encoding.MalformedRecordException;
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.examples.local.ScratchDirectory;
 import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.files.Manifest;
@@ -33,8 +35,6 @@ import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.log.identity.PeersCopy;
 import io.github.multipaxos.log.identity.PeersFile;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
-import io.github.multipaxos.log.record.MalformedRecordException;
-import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.snapshot.FileSnapshotStore;
 import io.github.multipaxos.log.snapshot.LinkingSnapshotStore;

@@ -2,7 +2,7 @@ package io.github.multipaxos.system.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.log.record.RecordCodec;
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;

@@ -2,8 +2,8 @@ package io.github.multipaxos.testkit.replay;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.github.multipaxos.log.record.MalformedRecordException;
-import io.github.multipaxos.log.record.RecordCodec;
+import io.github.multipaxos.encoding.MalformedRecordException;
+import io.github.multipaxos.encoding.RecordCodec;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.StateHash;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.log.record;
+package io.github.multipaxos.encoding;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
@@ -8,10 +8,13 @@ import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import io.github.multipaxos.record.LogRecord.Compacted;
 import io.github.multipaxos.record.LogRecord.Installed;
 import io.github.multipaxos.record.LogRecord.Learnt;
+import io.github.multipaxos.record.LogRecord.Lost;
 import io.github.multipaxos.record.LogRecord.Promised;
+import io.github.multipaxos.record.LogRecord.Reached;
 import io.github.multipaxos.record.LogRecord.Voted;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Encodes and decodes log records: a length, a type, and a body that depends on the type. Type
@@ -38,11 +41,56 @@ public final class RecordCodec {
   private static final byte INSTALLED = 5;
   private static final byte COMPACTED = 6;
 
+  // A segment never has these two, so only toBytes and fromBytes know them.
+  private static final byte REACHED = -1;
+  private static final byte LOST = -2;
+
   private static final int LENGTH_BYTES = 4;
   private static final int BALLOT_BYTES = 8 + 4;
   private static final int SLOT_BYTES = 8;
 
   private RecordCodec() {}
+
+  /** Implements {@link LogRecord#toBytes}. */
+  public static byte[] toBytes(LogRecord record) {
+    ByteBuffer to;
+    if (record instanceof Reached reached) {
+      to = begin(REACHED, BALLOT_BYTES + 2 * SLOT_BYTES);
+      write(reached.promised(), to);
+      to.putLong(reached.votedThrough()).putLong(reached.compactedThrough());
+    } else if (record instanceof Lost lost) {
+      byte[] place = lost.place().getBytes(StandardCharsets.UTF_8);
+      to = begin(LOST, place.length).put(place);
+    } else {
+      to = ByteBuffer.allocate(Math.toIntExact(bytes(record)));
+      write(record, to);
+    }
+    return to.array();
+  }
+
+  private static ByteBuffer begin(byte type, int bodyBytes) {
+    return ByteBuffer.allocate(LENGTH_BYTES + 1 + bodyBytes).putInt(1 + bodyBytes).put(type);
+  }
+
+  /** Implements {@link LogRecord#fromBytes}. */
+  public static LogRecord fromBytes(byte[] bytes) {
+    ByteBuffer from = ByteBuffer.wrap(bytes);
+    try {
+      LogRecord record = read(from, true);
+      if (from.hasRemaining()) {
+        throw new MalformedRecordException(from.remaining() + " bytes after the record");
+      }
+      return record;
+    } catch (MalformedRecordException e) {
+      throw new IllegalArgumentException(
+          bytes.length
+              + " bytes are no log record ("
+              + e.getMessage()
+              + "); pass exactly the bytes of one LogRecord.toBytes(), of this release or an"
+              + " earlier one",
+          e);
+    }
+  }
 
   /** Returns the oldest format version that has the bytes that {@link #write} writes. */
   public static short versionOf(LogRecord record) {
@@ -100,6 +148,11 @@ public final class RecordCodec {
 
   /** Reads one record and leaves {@code from} positioned after it. */
   public static LogRecord read(ByteBuffer from) throws MalformedRecordException {
+    return read(from, false);
+  }
+
+  private static LogRecord read(ByteBuffer from, boolean isAnyKind)
+      throws MalformedRecordException {
     if (from.remaining() < LENGTH_BYTES) {
       throw new MalformedRecordException(
           "record expected, but there are only " + from.remaining() + " bytes");
@@ -112,7 +165,7 @@ public final class RecordCodec {
     int end = from.position() + length;
     from.limit(end); // cheaper than a slice: a log has millions of records
     try {
-      LogRecord record = readBody(from);
+      LogRecord record = readBody(from, isAnyKind);
       if (from.hasRemaining()) {
         throw new MalformedRecordException(
             from.remaining() + " unexpected bytes at the end of a record");
@@ -127,8 +180,14 @@ public final class RecordCodec {
     }
   }
 
-  private static LogRecord readBody(ByteBuffer from) throws MalformedRecordException {
+  private static LogRecord readBody(ByteBuffer from, boolean isAnyKind)
+      throws MalformedRecordException {
     byte type = from.get();
+    if (isAnyKind && type == REACHED) {
+      return new Reached(readBallot(from), from.getLong(), from.getLong());
+    } else if (isAnyKind && type == LOST) {
+      return new Lost(StandardCharsets.UTF_8.decode(from).toString());
+    }
     return switch (type) {
       case PROMISED -> new Promised(readBallot(from));
       case VOTED -> {

@@ -1,4 +1,4 @@
-package io.github.multipaxos.log.record;
+package io.github.multipaxos.encoding;
 
 import java.io.IOException;
 
