@@ -20,6 +20,19 @@ import java.util.concurrent.ScheduledExecutorService;
 public interface Transport extends AutoCloseable {
 
   /**
+   * Returns a transport on connections of your own. It calls the members, runs the handshake,
+   * encodes the messages and applies back-pressure. It needs {@code paxos-transport-netty} for
+   * {@link Message#toBytes}, and closes the connector when it is closed.
+   *
+   * <p>It has four threads for each peer, and queues about 16 MiB for it. A message may have 64
+   * MiB. It counts no {@link #traffic}, so the largest message must arrive within an election
+   * timeout.
+   */
+  static Transport over(Connector connector) {
+    return new ConnectorTransport(connector);
+  }
+
+  /**
    * Starts listening and connecting to the other members, and returns once the transport listens.
    * Called once, before any other method but {@link #redialTime} and {@link #exchangesClusterIds}.
    * The peers need not be running yet.

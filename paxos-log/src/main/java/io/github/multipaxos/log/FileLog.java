@@ -1,7 +1,9 @@
 package io.github.multipaxos.log;
 
+import io.github.multipaxos.log.engine.StoreLog;
 import io.github.multipaxos.log.open.DirectoryLog;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.RecordStore;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,6 +34,20 @@ public interface FileLog extends DurableLog {
   /** Returns a log in {@code directory}. Opening it creates the directory if necessary. */
   static FileLog in(Path directory, FileLogOptions options) {
     return DirectoryLog.in(directory, options);
+  }
+
+  /**
+   * Returns a log that keeps its records in a store of your own, and all else in {@code directory}:
+   * the identity of the node, its peers, and its snapshots, which link the files of a {@code
+   * DiskState}. The log opens and closes the store. The store may use a subdirectory, which it
+   * creates when it is opened. {@link #append} blocks while 64 MiB wait to be written.
+   *
+   * <p>The log refuses to open if the store has lost all records, or the directory its identity. It
+   * has no {@link #eraser}, and stops the node if the store's disk is full. The subcommands of
+   * {@code paxos} that read or create a data directory do not know your store.
+   */
+  static FileLog in(Path directory, RecordStore records) {
+    return new StoreLog(directory, records);
   }
 
   /**

@@ -58,7 +58,27 @@ final class LogOpening {
     this.listener = listener;
   }
 
+  /** The part of an opening that depends on where the records are. */
+  interface Records<T> {
+    /** Opens the records. What it pushes onto {@code resources} is closed before the files. */
+    T open(
+        IdentityFile identity,
+        PeersFile peers,
+        LinkingSnapshotStore snapshots,
+        Deque<Closeable> resources)
+        throws IOException;
+  }
+
   OpenLog open(ClusterId cluster, NodeId node, Set<NodeId> voters, Consumer<LogRecord> replay)
+      throws IOException {
+    return openWith(
+        cluster,
+        node,
+        voters,
+        (identity, peers, snapshots, _) -> openSegments(identity, peers, snapshots, replay));
+  }
+
+  <T> T openWith(ClusterId cluster, NodeId node, Set<NodeId> voters, Records<T> records)
       throws IOException {
     try {
       List<String> names = acquireDirectory();
@@ -71,7 +91,10 @@ final class LogOpening {
       directory.path().ifPresent(it -> restrict(it, names));
       PeersFile peers = openPeers(identity);
       resources.push(peers);
-      return open(identity, peers, replay);
+      LinkingSnapshotStore snapshots =
+          LinkingSnapshotStore.in(directory, identity.owner().cluster(), directory.list());
+      resources.push(snapshots::dropReserve);
+      return records.open(identity, peers, snapshots, resources);
     } catch (FileSystemException e) { // its message may be nothing but the path
       OpenLog.closeAll(resources, e);
       throw new IOException(
@@ -138,11 +161,12 @@ final class LogOpening {
     return PeersFile.open(directory, identity.owner());
   }
 
-  private OpenLog open(IdentityFile identity, PeersFile peers, Consumer<LogRecord> replay)
+  private OpenLog openSegments(
+      IdentityFile identity,
+      PeersFile peers,
+      LinkingSnapshotStore snapshots,
+      Consumer<LogRecord> replay)
       throws IOException {
-    LinkingSnapshotStore snapshots =
-        LinkingSnapshotStore.in(directory, identity.owner().cluster(), directory.list());
-    resources.push(snapshots::dropReserve);
     LogCompactor.deleteLeftovers(identity.firstSegment(), directory);
     SegmentAllocator allocator =
         new SegmentAllocator(directory, options.segmentBytes(), setup.scheduler(), listener);

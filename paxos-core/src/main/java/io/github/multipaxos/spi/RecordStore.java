@@ -1,0 +1,53 @@
+package io.github.multipaxos.spi;
+
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.record.LogRecord;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Keeps the records of a log in order, for example in a database. {@code FileLog.in(directory,
+ * store)} makes a {@link DurableLog} of it. Convert the records with {@link LogRecord#toBytes}.
+ *
+ * <p>All methods may block. One thread writes, while others read and compact. If a method throws
+ * after {@link #open}, the node stops.
+ */
+public interface RecordStore extends Closeable {
+
+  /**
+   * Opens or creates the store, and passes every record to {@code replay}, oldest first. On return
+   * they are all durable. Called once, while the directory of the log is locked.
+   *
+   * @throws IOException if a record of a finished {@link #write} is damaged or missing. Never skip
+   *     one: the node would break its promises. Only an interrupted last write may be dropped
+   */
+  void open(Consumer<LogRecord> replay) throws IOException;
+
+  /** Appends records, and returns only when they would survive a power failure. */
+  void write(List<LogRecord> records) throws IOException;
+
+  /**
+   * Returns the decree of the slot's latest durable {@link LogRecord.Voted} or {@link
+   * LogRecord.Learnt}; empty if there is none.
+   */
+  Optional<Decree> decreeOf(long slot) throws IOException;
+
+  /**
+   * Returns the vote of the slot's latest durable {@link LogRecord.Voted}, even if a later {@link
+   * LogRecord.Learnt} exists; empty if there is none.
+   */
+  Optional<Vote> voteOf(long slot) throws IOException;
+
+  /** Deletes the oldest records, under the rules of {@link DurableLog#compact(long)}. */
+  void compact(long throughSlot) throws IOException;
+
+  /**
+   * Releases the store. Called once, also if {@link #open} has failed, and during no other call.
+   */
+  @Override
+  void close() throws IOException;
+}

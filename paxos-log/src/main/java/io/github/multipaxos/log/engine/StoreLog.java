@@ -1,0 +1,325 @@
+package io.github.multipaxos.log.engine;
+
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.log.engine.AppendQueue.QueuedAppend;
+import io.github.multipaxos.log.format.DataDirectoryFiles;
+import io.github.multipaxos.log.identity.FactFiles;
+import io.github.multipaxos.log.identity.FilePeerMemory;
+import io.github.multipaxos.log.identity.IdentityFile;
+import io.github.multipaxos.log.identity.PeersFile;
+import io.github.multipaxos.log.record.RecordMaxima;
+import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Epoch;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.spi.LocalFacts;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.RecordStore;
+import io.github.multipaxos.spi.SnapshotStore;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link FileLog} that has a {@link RecordStore} in place of its segments. */
+public final class StoreLog implements FileLog {
+
+  // The identity file names one of these as the last segment. A log with segments therefore finds
+  // its files missing, and does not take the directory for that of a node without promises.
+  private static final long STORE_IS_EMPTY = 1;
+  private static final long STORE_HAS_RECORDS = 2;
+
+  private static final long UNWRITTEN_BYTES = 64 << 20;
+  private static final long GROUP_BYTES = 4 << 20;
+
+  private final OpenLog.Setup setup;
+  private final FileLog unopened; // answers the questions that come before open
+  private final RecordStore store;
+  private final AppendQueue queue = new AppendQueue(UNWRITTEN_BYTES);
+  private final Semaphore work = new Semaphore(0);
+  private final CompletableFuture<Boolean> writerEnded = new CompletableFuture<>();
+  private final ReadWriteLock inUse = new ReentrantReadWriteLock(); // written only to close
+  private final AtomicBoolean isUsed = new AtomicBoolean();
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private volatile SyncListener syncs = new SyncListener() {};
+  private volatile @Nullable Parts parts;
+
+  private record Parts(
+      IdentityFile identity,
+      PeerMemory peers,
+      LocalFacts facts,
+      SnapshotStore snapshots,
+      Deque<Closeable> resources,
+      Thread writer) {}
+
+  private interface Lookup<T> {
+    Optional<T> of(long slot) throws IOException;
+  }
+
+  /** Creates a log that is not open yet. */
+  public StoreLog(Path directory, RecordStore store) {
+    this.setup = OpenLog.Setup.onDisk(directory, FileLogOptions.DEFAULT);
+    this.unopened = FileLog.in(directory);
+    this.store = Objects.requireNonNull(store, "records");
+  }
+
+  @Override
+  public Identity open(
+      ClusterId cluster,
+      NodeId node,
+      Set<NodeId> voters,
+      Consumer<LogRecord> replay,
+      FailureListener listener)
+      throws IOException {
+    if (isUsed.getAndSet(true)) {
+      throw new IllegalStateException(
+          "a FileLog can be opened only once; create another one for " + setup.directory());
+    }
+    Parts opened =
+        new LogOpening(setup, listener)
+            .openWith(
+                cluster,
+                node,
+                voters,
+                (identity, peers, snapshots, resources) -> {
+                  resources.push(store);
+                  recover(identity, replay);
+                  return assemble(identity, peers, snapshots, resources, listener);
+                });
+    parts = opened;
+    opened.writer().start();
+    return opened.identity().identity();
+  }
+
+  private void recover(IdentityFile identity, Consumer<LogRecord> replay) throws IOException {
+    if (!DataDirectoryFiles.segmentsIn(setup.directory().list()).isEmpty()) {
+      throw new IOException(
+          setup.directory()
+              + " has its records in segment files; open it without a RecordStore. To change to"
+              + " your store, replace this member by one with a new id and an empty directory");
+    }
+    RecordMaxima maxima = new RecordMaxima();
+    AtomicBoolean found = new AtomicBoolean();
+    store.open(replay.andThen(maxima::add).andThen(_ -> found.set(true)));
+    if (found.get() ? identity.identity().boot() == 0 : identity.lastSegment() > STORE_IS_EMPTY) {
+      throw new IOException(
+          setup.directory()
+              + (found.get()
+                  ? " is new, but its RecordStore has records"
+                  : " belongs to a log with records, but its RecordStore is empty")
+              + "; give the node the directory and the store that belong together. If one is lost,"
+              + " replace this member by one with a new id");
+    }
+    if (maxima.isFirstEpoch()) {
+      identity.requireVoters();
+    }
+    identity.increaseBoot(
+        setup.randomNumbers().getAsLong(), found.get() ? STORE_HAS_RECORDS : STORE_IS_EMPTY);
+  }
+
+  private Parts assemble(
+      IdentityFile identity,
+      PeersFile peers,
+      SnapshotStore snapshots,
+      Deque<Closeable> resources,
+      FailureListener listener) {
+    Consumer<Runnable> logThread = task -> append(List.of(), task);
+    String name = "paxos-" + identity.owner().cluster() + "-" + identity.owner().node() + "-log";
+    return new Parts(
+        identity,
+        new FilePeerMemory(peers, logThread),
+        new FactFiles(setup.directory(), identity.owner().incarnation(), logThread),
+        snapshots,
+        resources,
+        Thread.ofPlatform().daemon().name(name).unstarted(() -> writeUntilClosed(listener)));
+  }
+
+  private Parts parts() {
+    Parts open = parts;
+    if (open == null) {
+      throw new IllegalStateException(
+          "the log in " + setup.directory() + " is not open; call open first");
+    }
+    return open;
+  }
+
+  @Override
+  public void append(List<LogRecord> records, Runnable whenDurable) {
+    if (queue.add(records, whenDurable)) {
+      work.release();
+    }
+  }
+
+  private void writeUntilClosed(FailureListener listener) {
+    try {
+      for (boolean isLast = false; !isLast; ) {
+        work.acquireUninterruptibly();
+        var _ = work.drainPermits();
+        isLast = isClosed.get();
+        writeQueued();
+      }
+      writerEnded.complete(true);
+    } catch (IOException | RuntimeException | Error e) {
+      queue.abandon();
+      writerEnded.complete(false);
+      listener.failed(
+          "cannot write the log of %s (%s); check its RecordStore and the disk, then restart the node"
+              .formatted(setup.directory(), e),
+          e);
+    }
+  }
+
+  private void writeQueued() throws IOException {
+    for (var group = queue.take(GROUP_BYTES); !group.isEmpty(); group = queue.take(GROUP_BYTES)) {
+      List<LogRecord> records = group.stream().flatMap(it -> it.records().stream()).toList();
+      long bytes = group.stream().mapToLong(QueuedAppend::bytes).sum();
+      if (!records.isEmpty()) {
+        syncs.syncBegins();
+        store.write(records);
+        if (parts().identity().lastSegment() == STORE_IS_EMPTY) {
+          parts().identity().setLastSegment(STORE_HAS_RECORDS);
+        }
+        syncs.syncEnds(bytes);
+      }
+      queue.release(bytes);
+      group.forEach(it -> it.whenDurable().run());
+    }
+  }
+
+  @Override
+  public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException {
+    return collect(firstSlot, throughSlot, maxBytes, store::decreeOf, Decree::bytes);
+  }
+
+  @Override
+  public List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes) throws IOException {
+    return collect(firstSlot, throughSlot, maxBytes, store::voteOf, Vote::bytes);
+  }
+
+  private <T> List<T> collect(
+      long firstSlot, long throughSlot, long maxBytes, Lookup<T> lookup, ToLongFunction<T> size)
+      throws IOException {
+    inUse.readLock().lock();
+    try {
+      if (parts == null || isClosed.get()) {
+        throw new IOException("the log in " + setup.directory() + " is closed");
+      }
+      List<T> found = new ArrayList<>();
+      long bytes = 0;
+      for (long slot = firstSlot; slot <= throughSlot; slot++) {
+        T next = lookup.of(slot).orElse(null);
+        if (next == null) {
+          break;
+        }
+        bytes += size.applyAsLong(next);
+        if (bytes > maxBytes && !found.isEmpty()) {
+          break;
+        }
+        found.add(next);
+      }
+      return found;
+    } finally {
+      inUse.readLock().unlock();
+    }
+  }
+
+  @Override
+  public void compact(long throughSlot) throws IOException {
+    inUse.readLock().lock();
+    try {
+      if (parts != null && !isClosed.get()) {
+        store.compact(throughSlot);
+      }
+    } finally {
+      inUse.readLock().unlock();
+    }
+  }
+
+  @Override
+  public long storedBytes(long firstSlot, long throughSlot) {
+    return 0;
+  }
+
+  @Override
+  public void reportSyncs(SyncListener listener) {
+    syncs = listener;
+  }
+
+  @Override
+  public Optional<String> absence() throws IOException {
+    return unopened.absence();
+  }
+
+  @Override
+  public Optional<Path> foundingFile() {
+    return unopened.foundingFile();
+  }
+
+  @Override
+  public Optional<Epoch> peekFirstEpoch() {
+    return unopened.peekFirstEpoch();
+  }
+
+  @Override
+  public Epoch firstEpoch() {
+    return parts().identity().firstEpoch();
+  }
+
+  @Override
+  public SnapshotStore snapshots() {
+    return parts().snapshots();
+  }
+
+  @Override
+  public PeerMemory peers() {
+    return parts().peers();
+  }
+
+  @Override
+  public Optional<LocalFacts> facts() {
+    return Optional.of(parts().facts());
+  }
+
+  @Override
+  public void close() throws IOException {
+    isUsed.set(true);
+    queue.close();
+    Parts open = parts;
+    if (isClosed.getAndSet(true) || open == null) {
+      return;
+    }
+    work.release();
+    if (Thread.currentThread().equals(open.writer())) {
+      queue.abandon(); // a callback cannot wait for the appends behind it
+    } else {
+      var _ = writerEnded.join(); // the listener hears of a failure
+    }
+    IOException failure = new IOException("cannot close the log in " + setup.directory());
+    inUse.writeLock().lock();
+    try {
+      OpenLog.closeAll(open.resources(), failure);
+    } finally {
+      inUse.writeLock().unlock();
+    }
+    if (failure.getSuppressed().length > 0) {
+      throw failure;
+    }
+  }
+}
