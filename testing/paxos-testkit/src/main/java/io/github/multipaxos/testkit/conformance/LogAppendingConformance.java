@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.multipaxos.record.LogRecord;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,6 +95,8 @@ interface LogAppendingConformance extends LogFixture {
   default void keepsDurableRecordsAfterAKill() throws Exception {
     LogStorage storage = newStorage();
     assertKeepsDurableRecords(storage, storage::afterKill);
+    LogStorage other = newStorage();
+    assertKeepsEachKind(other, other::afterKill);
   }
 
   /** "Runs once these records, and all records appended before, would survive a power failure." */
@@ -101,6 +104,26 @@ interface LogAppendingConformance extends LogFixture {
   default void keepsDurableRecordsAfterAPowerCut() throws Exception {
     LogStorage storage = newStorage();
     assertKeepsDurableRecords(storage, faultsOf(storage)::afterPowerCut);
+    LogStorage other = newStorage();
+    assertKeepsEachKind(other, faultsOf(other)::afterPowerCut);
+  }
+
+  /** Appends each record alone, so that the sync of another kind cannot cover for it. */
+  private void assertKeepsEachKind(LogStorage storage, Crash crash) throws Exception {
+    List<LogRecord> records =
+        List.of(
+            SampleRecords.voted(1),
+            new LogRecord.Promised(SampleRecords.ballot(2, 1)),
+            new LogRecord.Learnt(1, SampleRecords.decree("learnt")),
+            new LogRecord.ChosenThrough(1),
+            new LogRecord.Installed(5),
+            new LogRecord.Compacted(5));
+    try (LogProbe log = LogProbe.open(this, storage)) {
+      for (int i = 0; i < records.size(); i++) {
+        log.persist(records.get(i));
+        assertSurvived(records, i + 1, replayAfterCrash(crash.storageAfterCrash()));
+      }
+    }
   }
 
   private void assertKeepsDurableRecords(LogStorage storage, Crash crash) throws Exception {
@@ -116,8 +139,16 @@ interface LogAppendingConformance extends LogFixture {
       for (CompletableFuture<LogStorage> left : crashed) {
         durable += 3;
         LogStorage found = log.await(left, "the log ran the callback of an append");
-        assertSurvived(appended, durable, LogProbe.replayOf(this, found));
+        assertSurvived(appended, durable, replayAfterCrash(found));
       }
+    }
+  }
+
+  private List<LogRecord> replayAfterCrash(LogStorage left) throws Exception {
+    try {
+      return LogProbe.replayOf(this, left);
+    } catch (IOException e) {
+      throw new AssertionError("records must survive a crash, but the log does not open", e);
     }
   }
 

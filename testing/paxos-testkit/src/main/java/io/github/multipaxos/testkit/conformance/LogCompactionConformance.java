@@ -39,6 +39,26 @@ interface LogCompactionConformance extends LogFixture {
         above,
         found.stream().filter(CompactedLog::isAboveCompactedSlot).toList(),
         "compact must not delete a record of a higher slot");
+    assertKeeps(new LogRecord.Learnt(9, SampleRecords.decree("learnt")));
+    assertKeeps(new LogRecord.Installed(9));
+  }
+
+  private void assertKeeps(LogRecord above) throws Exception {
+    assertTrue(
+        compactedAfter(above).contains(above),
+        "compact must not delete a record of a higher slot, but deleted " + above);
+  }
+
+  /** Returns what is left of a log that has this record, and is compacted up to slot 2. */
+  private List<LogRecord> compactedAfter(LogRecord early) throws Exception {
+    LogStorage storage = newStorage();
+    try (LogProbe log = LogProbe.open(this, storage)) {
+      log.persist(SampleRecords.voted(1), early, SampleRecords.voted(2));
+      log.persist(
+          new LogRecord.Compacted(2), new LogRecord.ChosenThrough(2), SampleRecords.voted(3));
+      log.compact(2);
+    }
+    return LogProbe.replayOf(this, storage);
   }
 
   /** "The log must keep … the Compacted record … and every record after that one." */
@@ -50,6 +70,9 @@ interface LogCompactionConformance extends LogFixture {
       log.compact(CompactedLog.THROUGH_SLOT);
       log.persist(SampleRecords.voted(3, 8, "voted late"));
     }
+    try (LogProbe log = LogProbe.open(this, storage)) { // it must find the end of a compacted log
+      log.persist(SampleRecords.voted(41));
+    }
 
     List<LogRecord> found = LogProbe.replayOf(this, storage);
     int compacted = found.indexOf(CompactedLog.COMPACTED);
@@ -57,10 +80,15 @@ interface LogCompactionConformance extends LogFixture {
     List<LogRecord> later =
         new ArrayList<>(records.subList(records.indexOf(CompactedLog.COMPACTED), records.size()));
     later.add(SampleRecords.voted(3, 8, "voted late"));
+    later.add(SampleRecords.voted(41));
     assertEquals(
         later,
         found.subList(compacted, found.size()),
         "compact must not delete a record after the Compacted record");
+    // Here no earlier record of a higher slot protects it.
+    assertTrue(
+        compactedAfter(SampleRecords.voted(1)).contains(new LogRecord.Compacted(2)),
+        CompactedLog.KEEPS_COMPACTED);
   }
 
   /** "Deleting must leave no gap in the sequence of records that the log replays." */

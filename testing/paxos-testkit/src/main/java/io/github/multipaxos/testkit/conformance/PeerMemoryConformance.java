@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 interface PeerMemoryConformance extends LogFixture {
 
   private static KnownPeer entry(int node, long boot) {
-    return new KnownPeer(NodeId.of(node), 100L + node, boot, -boot, LogPosition.NONE);
+    LogPosition position = new LogPosition(SampleRecords.ballot(20 + boot, node), 30 + boot);
+    return new KnownPeer(NodeId.of(node), 100L + node, boot, -boot, position);
   }
 
   private static void storeEntries(LogProbe log) throws Exception {
@@ -80,12 +81,16 @@ interface PeerMemoryConformance extends LogFixture {
       if (storage.faults().isPresent()) {
         left.add(storage.faults().get().afterPowerCut());
       }
+      log.peers().reject();
     }
     left.add(storage);
     for (LogStorage each : left) {
       try (LogProbe next = LogProbe.open(this, each)) {
         assertEntriesKept(next.peers());
       }
+    }
+    try (LogProbe next = LogProbe.open(this, storage)) {
+      assertTrue(next.peers().isRejected(), "PeerMemory must keep a rejection once it is closed");
     }
   }
 

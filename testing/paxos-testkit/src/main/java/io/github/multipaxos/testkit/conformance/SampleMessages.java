@@ -20,6 +20,7 @@ import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
@@ -67,7 +68,31 @@ final class SampleMessages {
     addClients(messages);
     addRouting(messages);
     addFlatLists(messages);
+    addDistinctFields(messages);
     return messages;
+  }
+
+  /** Adds messages in which no two fields are equal, so that none can stand in for another. */
+  private static void addDistinctFields(List<Message> messages) {
+    Ballot ballot = ballot(2, 3);
+    messages.add(new Message.Promise(ballot, 4, 9, 5, 6, 7, new TreeMap<>(), 8));
+    messages.add(new Message.Heartbeat(ballot, 4, 5, 6, new StateHash(128, 7, 8)));
+    messages.add(new Message.HeartbeatAck(ballot, 4, 5, 6, new StateHash(128, 7, 8), 9));
+    messages.add(new Message.Nack(ballot, ballot(4, 5)));
+    messages.add(new Fetch(2, 3));
+    messages.add(new Decrees(2, List.of(), 3, 4, new PrefixHash(5, 6)));
+    messages.add(new SnapshotRequest(2, 3));
+    messages.add(new ReadIndexRequest(2, 3));
+    messages.add(new ReadIndexResponse(2, 3, 4));
+    messages.add(
+        new Refused(ballot, List.of(SampleRecords.ANNOUNCEMENT), Refused.Cause.values()[0]));
+    messages.add(new MembershipRequest(ballot, ClusterConfiguration.first(List.of(NodeId.of(4)))));
+    messages.add(new SupportedVersions(ballot, 4, new Versions(5, 6)));
+    messages.add(new Message.TimeoutNow(ballot));
+    LogPosition position = new LogPosition(ballot, 4);
+    messages.add(
+        new Introduction(
+            new Identity(new ClusterId("other"), NodeId.of(5), 6, Boots.latest(7, 8), position)));
   }
 
   private static void addFlatLists(List<Message> messages) {

@@ -9,8 +9,10 @@ import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.model.VoterSettings;
 import io.github.multipaxos.record.LogRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -86,6 +88,7 @@ final class SampleRecords {
     records.add(new LogRecord.Installed(1));
     records.add(new LogRecord.Installed(HUGE));
     records.add(new LogRecord.Compacted(0));
+    records.add(new LogRecord.Compacted(3));
     return records;
   }
 
@@ -111,6 +114,9 @@ final class SampleRecords {
         new Decree.StopSign(configuration(), NodeId.of(Integer.MAX_VALUE)),
         new Decree.StopSign(
             configuration().withVersions(new Versions(2, Integer.MAX_VALUE - 1)), NodeId.of(1)),
+        new Decree.StopSign(
+            configuration().withVersions(new Versions(Versions.NEWEST_LEVEL, 7)).withClusterId(-2),
+            NodeId.of(2)),
         decreeOfBytes(1 << 20),
         flat(List.of(new Command(smallest, Bytes.EMPTY))),
         flat(
@@ -141,10 +147,21 @@ final class SampleRecords {
     members.put(
         NodeId.of(Integer.MAX_VALUE),
         new ConfiguredMember(ConfiguredMember.Kind.VOTER, "", Long.MIN_VALUE));
+    for (VoterSettings settings :
+        List.of(
+            VoterSettings.WITNESS,
+            new VoterSettings(false, VoterSettings.MAX_WEIGHT, 0),
+            new VoterSettings(false, 2, VoterSettings.MAX_PRIORITY))) {
+      members.put(
+          NodeId.of(id++),
+          new ConfiguredMember(ConfiguredMember.Kind.VOTER, "host:1", id, settings));
+    }
+    int votes = ClusterConfiguration.majority(members).votes();
     return new ClusterConfiguration(
         ClusterConfiguration.LAST_EPOCH,
         Integer.MAX_VALUE,
         members,
-        new CommandId(NodeId.of(1), HUGE, HUGE));
+        new Quorums(votes, votes - 1, 2),
+        new CommandId(NodeId.of(1), HUGE, HUGE - 1));
   }
 }

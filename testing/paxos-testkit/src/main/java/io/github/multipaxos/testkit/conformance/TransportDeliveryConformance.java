@@ -25,14 +25,27 @@ interface TransportDeliveryConformance extends TransportFixture {
     try (PeerProbe one = PeerProbe.start(this, members, 1);
         PeerProbe two = PeerProbe.start(this, members, 2)) {
       for (Message message : messages) {
-        one.sendUntilReceived(two, message);
+        two.await(
+            () -> one.sendOnce(two.id(), message),
+            () -> {
+              assertUnaltered(messages, two);
+              return two.hasReceived(one.id(), message);
+            },
+            "node 2 received " + message.getClass().getSimpleName() + " unaltered");
       }
 
-      for (PeerProbe.ReceivedMessage each : two.received()) {
-        assertTrue(
-            messages.contains(each.message()),
-            "a transport must not alter a message, but delivered " + each.message());
-      }
+      assertUnaltered(messages, two);
+    }
+  }
+
+  private static void assertUnaltered(List<Message> sent, PeerProbe receiver) {
+    for (PeerProbe.ReceivedMessage each : receiver.received()) {
+      Message message = each.message();
+      assertTrue(
+          sent.contains(message),
+          () ->
+              "a transport must not alter a %s, but delivered %s"
+                  .formatted(message.getClass().getSimpleName(), message));
     }
   }
 

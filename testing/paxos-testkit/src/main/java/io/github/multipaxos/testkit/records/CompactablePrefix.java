@@ -27,6 +27,8 @@ public final class CompactablePrefix {
       return voted.slot() <= throughSlot;
     } else if (record instanceof LogRecord.Learnt learnt) {
       return learnt.slot() <= throughSlot;
+    } else if (record instanceof LogRecord.Installed installed) {
+      return installed.slot() <= throughSlot;
     } else if (record instanceof LogRecord.Compacted compacted) {
       return compacted.throughSlot() < throughSlot;
     } else if (record instanceof LogRecord.Reached reached) {
