@@ -61,6 +61,19 @@
       <artifactId>paxos-testkit</artifactId>
     </dependency>
     <dependency>
+      <!-- The tests of the log run it with the transport on sockets. -->
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-examples</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- A test restores a backup with the paxos command. -->
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-cli</artifactId>

@@ -1,0 +1,5 @@
+/** A transport on the sockets of the JDK. */
+@NullMarked
+package io.github.multipaxos.examples.sockets;
+
+import org.jspecify.annotations.NullMarked;
