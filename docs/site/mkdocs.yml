@@ -24,6 +24,7 @@ nav:
   - Replicate any state:
       - use/plain.md
       - use/state-on-disk.md
+      - use/own-log-and-transport.md
   - Build your service:
       - use/replica.md
       - use/requests.md
