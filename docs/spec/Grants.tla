@@ -18,11 +18,12 @@ VARIABLES
   ballot,     \* the highest ballot that has finished phase 1
   proposed,   \* for each ballot, the decrees that it has proposed, by slot
   barrier,    \* for each ballot, the slot of its barrier
+  counted,    \* the ballots that have counted a quorum for their barriers
   began,      \* the ballots whose terms have begun
   last,       \* for each ballot, the mark of its tasks' latest call
   chosen      \* for each slot, its decree or None
 
-vars == <<ballot, proposed, barrier, began, last, chosen>>
+vars == <<ballot, proposed, barrier, counted, began, last, chosen>>
 
 Ballots == 1..MaxBallot
 Slots == 1..MaxSlot
@@ -30,13 +31,15 @@ None == [kind |-> "none"]
 Noop == [kind |-> "noop"]
 Plain == [kind |-> "plain"]
 
-\* A chain is named by the number of its first command.
-Marked(token, mark) == [kind |-> "marked", token |-> token, number |-> mark.number, chain |-> mark.chain]
+\* A chain is named by the number of its first command. Only the invariants look at the origin.
+Marked(b, mark) ==
+  [kind |-> "marked", origin |-> b, token |-> barrier[b], number |-> mark.number, chain |-> mark.chain]
 
 Init ==
   /\ ballot = 1
   /\ proposed = [b \in Ballots |-> IF b = 1 THEN <<Noop>> ELSE <<>>]
   /\ barrier = [b \in Ballots |-> IF b = 1 THEN 1 ELSE 0]
+  /\ counted = {}
   /\ began = {}
   /\ last = [b \in Ballots |-> [number |-> 0, chain |-> 1]]
   /\ chosen = [s \in Slots |-> None]
@@ -56,26 +59,29 @@ Elect ==
        /\ \E log \in Recoverable(top) : proposed' = [proposed EXCEPT ![ballot + 1] = Append(log, Noop)]
        /\ barrier' = [barrier EXCEPT ![ballot + 1] = top + 1]
   /\ ballot' = ballot + 1
-  /\ UNCHANGED <<began, last, chosen>>
+  /\ UNCHANGED <<counted, began, last, chosen>>
 
 Choose(s) ==
   /\ s <= Len(proposed[ballot])
   /\ chosen[s] = None
   /\ chosen' = [chosen EXCEPT ![s] = proposed[ballot][s]]
+  /\ counted' = IF s = barrier[ballot] THEN counted \cup {ballot} ELSE counted
   /\ UNCHANGED <<ballot, proposed, barrier, began, last>>
 
-BeginTerm ==
-  /\ barrier[ballot] <= MaxSlot
-  /\ \A s \in 1..barrier[ballot] : chosen[s] # None
-  /\ began' = began \cup {ballot}
-  /\ UNCHANGED <<ballot, proposed, barrier, last, chosen>>
+\* A deposed leader may learn the log from a peer, and cannot tell its no-op from another (rule P8).
+BeginTerm(b) ==
+  /\ barrier[b] \in Slots
+  /\ \A s \in 1..barrier[b] : chosen[s] = proposed[b][s]
+  /\ b \in counted \/ "quorum" \in Bugs
+  /\ began' = began \cup {b}
+  /\ UNCHANGED <<ballot, proposed, barrier, counted, last, chosen>>
 
 \* A deposed leader goes on proposing, because it may learn of its successor late.
 Propose(b, decree) ==
   /\ b <= ballot
   /\ Len(proposed[b]) < MaxSlot
   /\ proposed' = [proposed EXCEPT ![b] = Append(@, decree)]
-  /\ UNCHANGED <<ballot, barrier, began, chosen>>
+  /\ UNCHANGED <<ballot, barrier, counted, began, chosen>>
 
 \* The next call continues the chain, or follows a call that has failed on the node, or begins a chain.
 NextMarks(mark) ==
@@ -85,14 +91,13 @@ NextMarks(mark) ==
 ProposeMarked(b) ==
   /\ b \in began
   /\ \E mark \in NextMarks(last[b]) :
-       /\ Propose(b, Marked(barrier[b], mark))
+       /\ Propose(b, Marked(b, mark))
        /\ last' = [last EXCEPT ![b] = mark]
 
 Next ==
   \/ Elect
-  \/ BeginTerm
   \/ \E s \in Slots : Choose(s)
-  \/ \E b \in Ballots : ProposeMarked(b) \/ (Propose(b, Plain) /\ UNCHANGED last)
+  \/ \E b \in Ballots : BeginTerm(b) \/ ProposeMarked(b) \/ (Propose(b, Plain) /\ UNCHANGED last)
 
 Spec == Init /\ [][Next]_vars
 

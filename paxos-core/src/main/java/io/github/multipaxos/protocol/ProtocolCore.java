@@ -381,6 +381,11 @@ public final class ProtocolCore {
     return roles.states().otherOrders();
   }
 
+  /** Returns whether this node leads, and has itself had its barrier chosen (rule P8). */
+  public boolean hasChosenBarrier() {
+    return leadership().filter(Leadership::hasChosenBarrier).isPresent();
+  }
+
   /** Returns the leader as callers may know it: none during the founding (rule M12). */
   public Ballot servingLeader() {
     return isFounding() ? Ballot.NONE : leader();

@@ -47,6 +47,7 @@ public final class LeaderTerms {
         core.role() == Role.LEADER
             && core.servingLeader().equals(ballot)
             && appliedThrough.getAsLong() >= barrierSlot
+            && (token == barrierSlot || core.hasChosenBarrier())
             && !isDisputed.getAsBoolean(); // last, to cover the slots before the barrier
     long now = isLeading ? barrierSlot : NONE;
     if (now != token) {

@@ -214,6 +214,14 @@ public final class Leadership implements ProposerState {
   }
 
   /**
+   * Returns whether this ballot has its own quorum for the barrier. All no-ops are equal, so one
+   * that a peer reports in that slot may be the barrier of a later leader (rule P8).
+   */
+  public boolean hasChosenBarrier() {
+    return open.firstSlot() > barrierSlot;
+  }
+
+  /**
    * Returns the commit index that this leader may announce to followers (rule L1). The result is
    * below every slot for which this leader still awaits a quorum of votes, even if a peer has
    * reported that slot as chosen.

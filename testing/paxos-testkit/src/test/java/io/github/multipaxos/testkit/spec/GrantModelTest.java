@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rule C12 keeps its invariants, and each of its two parts is needed for that. */
+/** Rule C12 keeps its invariants, and each of its parts is needed for that. */
 @Tag("spec")
 @Tag("model")
 class GrantModelTest {
@@ -32,6 +32,7 @@ class GrantModelTest {
     "term, WithinTerm", // a third leader revives a vote of the first behind the second's barrier
     "term, Ordered", // and behind the second's command
     "chain, Prefix", // a slot between two commands gets another decree, or a call has failed
+    "quorum, Prefix", // two leaders take one no-op for their barriers, and get the same token
     "nothing, NeverTwoTerms", // the rule lets commands of two leaders count
   })
   void aPartSwitchedOffBreaksItsInvariant(String bug, String invariant) throws IOException {

@@ -11,9 +11,14 @@ import io.github.multipaxos.Grant;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.message.Decrees;
+import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -130,6 +135,35 @@ class GrantedCommandsTest {
                 it instanceof LogRecord.Voted voted
                     && voted.vote().decree() instanceof Decree.CommandBatch batch
                     && batch.commands().getLast().payload().toUtf8().equals("late"));
+  }
+
+  /** The no-op may be the barrier of a later leader, which would then have the same token. */
+  @Test
+  void beginsNoTermWithANoopThatOnlyAPeerHasReported() {
+    List<ForwardingTransport> second = new ArrayList<>();
+    cluster.wrapTransport(
+        2,
+        it -> {
+          second.add(new ForwardingTransport(it) {});
+          return second.getLast();
+        });
+    startLedByFirst();
+    cluster
+        .network()
+        .loseIf(it -> it.from().value() == 2 && it.message() instanceof Message.Accept);
+    var _ = cluster.node(1).transferLeadership(NodeId.of(2));
+    cluster.driver().await(() -> cluster.node(2).details().role() == Role.LEADER);
+    long barrier = cluster.node(2).details().chosenSlot() + 1;
+
+    second
+        .getLast()
+        .receive(NodeId.of(3), new Decrees(barrier, List.of(Decree.Noop.INSTANCE), barrier));
+    cluster.advance(ofMillis(100));
+
+    assertThat(cluster.node(2).details().appliedSlot()).isEqualTo(barrier);
+    assertThat(cluster.process(2).leaderToken()).isZero();
+    cluster.network().loseIf(_ -> false);
+    assertThat(nextGrant(2).token()).isEqualTo(barrier);
   }
 
   @Test
