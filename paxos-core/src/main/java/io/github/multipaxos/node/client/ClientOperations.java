@@ -174,7 +174,7 @@ public final class ClientOperations<C, R> {
       return rejected(proposalEnds, tooLarge(payload.length));
     }
     int bytes = Math.max(1, payload.length);
-    RejectedException refusal = limiter.tryAcquire(bytes, isUrgent);
+    RejectedException refusal = limiter.tryAcquire(bytes, passes);
     if (refusal != null) {
       admission.onRefusal(refusal, timeout.toNanos());
       return rejected(proposalEnds, refusal);

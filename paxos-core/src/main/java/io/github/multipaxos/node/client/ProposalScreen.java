@@ -3,6 +3,7 @@ package io.github.multipaxos.node.client;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.retry.WaitingLine;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -88,7 +89,9 @@ public final class ProposalScreen<R> {
     List<Runnable> rejections = new ArrayList<>();
     synchronized (queue) {
       queue.screenWith(null);
-      for (Held one : held.removeAll()) {
+      List<Held> all = new ArrayList<>(held.removeAll());
+      all.sort(Comparator.comparingLong(Held::number)); // Dropped commands have come back late.
+      for (Held one : all) {
         PaxosException rejection = next == null ? null : next.rejection(one.payload);
         if (rejection != null) {
           rejections.add(() -> proposals.fail(one.number, () -> rejection));

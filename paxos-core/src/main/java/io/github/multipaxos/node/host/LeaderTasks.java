@@ -87,6 +87,9 @@ final class LeaderTasks {
         return CompletableFuture.failedFuture(ClientOperations.grantEnded());
       }
       chain = own;
+      if (own.isBroken) { // It has broken just now, when this task was not yet in it.
+        owner.leave(own);
+      }
       CompletableFuture<T> result = send.apply(new GrantMark(own.token, ++lastNumber, isFirst));
       var _ = result.whenComplete((_, failure) -> onEnd(own, failure));
       return result;
