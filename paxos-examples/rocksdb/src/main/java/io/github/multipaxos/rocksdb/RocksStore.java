@@ -17,12 +17,14 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -112,6 +114,10 @@ public final class RocksStore implements DiskState, Closeable {
           .setMaxManifestFileSize(1 << 20) // linkInto() copies the manifest
           .setKeepLogFileNum(3);
   private final ReadOptions reading = new ReadOptions();
+
+  /** With a prefix extractor, a range would otherwise miss the keys with another prefix. */
+  private final ReadOptions scanning = new ReadOptions().setTotalOrderSeek(true);
+
   private final WriteOptions writing = new WriteOptions().setDisableWAL(true);
   private final FlushOptions flushing = new FlushOptions().setAllowWriteStall(true);
 
@@ -236,7 +242,7 @@ public final class RocksStore implements DiskState, Closeable {
     if (scan.isOver) { // its read has timed out, and nobody would close the iterator
       throw new ScanEnded();
     }
-    RocksIterator iterator = open.newIterator(family(family), reading);
+    RocksIterator iterator = open.newIterator(family(family), scanning);
     scan.add(iterator);
     scans.add(scan);
     return iterator;
@@ -280,7 +286,19 @@ public final class RocksStore implements DiskState, Closeable {
       }
       return Optional.ofNullable(iterator.isValid() ? iterator.key() : null)
           .filter(key -> Arrays.compareUnsigned(key, to) < 0)
-          .map(key -> Map.entry(new String(key, UTF_8), iterator.value()));
+          .map(key -> Map.entry(textOf(key), iterator.value()));
+    }
+
+    private static String textOf(byte[] key) {
+      try {
+        return UTF_8.newDecoder().decode(ByteBuffer.wrap(key)).toString();
+      } catch (CharacterCodingException e) {
+        throw new UncheckedIOException(
+            "the key "
+                + HexFormat.of().formatHex(key)
+                + " is not UTF-8; let your copy of this class return bytes",
+            e);
+      }
     }
 
     synchronized void release() {
@@ -650,6 +668,7 @@ public final class RocksStore implements DiskState, Closeable {
         flushing.close();
         writing.close();
         reading.close();
+        scanning.close();
         familyOptions.close();
         databaseOptions.close();
         options.close();
