@@ -121,7 +121,7 @@ class RestoredKindTest {
     var _ = driver.place(builder);
     builder
         .cluster(id < FIRST ? "old" : "new")
-        .log(driver.newLog(disks.computeIfAbsent(id, MemoryDisk::new)))
+        .log(driver.newLog(disks.computeIfAbsent(id, it -> new MemoryDisk(it))))
         .transport(driver.newTransport());
     return id > FIRST
         ? builder.joinsAs(id, "memory:" + id)

@@ -28,6 +28,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
@@ -73,7 +74,7 @@ public record Adoption(@Nullable Path store, Snapshot state, int commandVersion)
     try (UnfinishedFile unfinished = UnfinishedFile.create(target)) {
       Backup written = write(files, unfinished.channel(), progress);
       unfinished.finish();
-      FileTrees.syncNames(target.getParent());
+      FileTrees.syncNames(Objects.requireNonNull(target.getParent()));
       return written;
     }
   }

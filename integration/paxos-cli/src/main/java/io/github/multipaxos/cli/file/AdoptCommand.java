@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
     })
 final class AdoptCommand implements Callable<Integer> {
 
-  @Spec private CommandSpec spec;
+  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final JsonOption json;
 
   @Parameters(paramLabel = "FILE", description = "The backup to write. It does not exist yet.")
