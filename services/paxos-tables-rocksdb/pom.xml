@@ -78,7 +78,8 @@
     <profile>
       <id>full</id>
       <properties>
-        <repeated.tests>%regex[.*replica.(Bounded|Deep|Disputed|Erased|FullState|Idempotency|Indexed|Large|Migration|Outbox|Replay|Table|Timed|Timer|Transactions|Typed)\w*Test.java]</repeated.tests>
+        <!-- TimerTurnsTest fires millions of timers in virtual time, in which a disk costs nothing. -->
+        <repeated.tests>%regex[.*replica.(Bounded|Deep|Disputed|Erased|FullState|Idempotency|Indexed|Large|Migration|Outbox|Replay|Table|Timed|TimerBounds|TimerJobs|Transactions|Typed)\w*Test.java]</repeated.tests>
         <surefire.excludes>**/*$*</surefire.excludes>
       </properties>
     </profile>
