@@ -8,6 +8,7 @@ import io.github.multipaxos.spi.Transport.Receiver;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,6 +53,7 @@ class ForwardingTransportTest {
   static Stream<Method> methods() {
     return Stream.of(Transport.class, Receiver.class)
         .flatMap(type -> Arrays.stream(type.getMethods()))
+        .filter(method -> !Modifier.isStatic(method.getModifiers()))
         .filter(method -> !method.getName().equals("start"));
   }
 

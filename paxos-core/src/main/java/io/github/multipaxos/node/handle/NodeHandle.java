@@ -25,7 +25,6 @@ import io.github.multipaxos.node.base.NodeStatus;
 import io.github.multipaxos.node.host.NodeSlot;
 import io.github.multipaxos.node.host.RunningNode;
 import io.github.multipaxos.node.observe.Details;
-import io.github.multipaxos.protocol.step.GrantMark;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.wrapper.Extensions;
 import java.io.InputStream;
@@ -56,7 +55,7 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
   private final Extensions extensions;
   private final Settings settings;
   private final boolean isUrgent;
-  private final @Nullable GrantMark mark;
+  private final NodeSlot.@Nullable Place<C, R> place;
 
   NodeHandle(
       NodeSlot<C, R> node,
@@ -67,8 +66,8 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
       Extensions extensions,
       Settings settings,
       boolean isUrgent,
-      @Nullable GrantMark mark) {
-    this.mark = mark;
+      NodeSlot.@Nullable Place<C, R> place) {
+    this.place = place;
     this.extensions = extensions;
     this.settings = settings;
     this.closeStatus = closeStatus;
@@ -95,7 +94,9 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
 
   @Override
   public CompletableFuture<R> propose(C command, Duration timeout) {
-    return node.propose(command, timeout, isUrgent, mark);
+    return place == null
+        ? node.propose(command, timeout, isUrgent)
+        : place.propose(command, timeout);
   }
 
   @Override
@@ -104,7 +105,7 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
   }
 
   /**
-   * Gives the next command of a grant its place (rule C12).
+   * Gives the next command of a grant its place in the order of that grant.
    *
    * @param send proposes that one command on the view that it gets, now or later, or else fails
    */
@@ -134,7 +135,7 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
     return view(true, null);
   }
 
-  private NodeHandle<C, R> view(boolean urges, @Nullable GrantMark next) {
+  private NodeHandle<C, R> view(boolean urges, NodeSlot.@Nullable Place<C, R> next) {
     return new NodeHandle<>(
         node, timeout, startWarnings, ownWarnings, closeStatus, extensions, settings, urges, next);
   }

@@ -299,7 +299,11 @@ public final class NodeSlot<C, R> {
   // What the node calls
 
   /** Proposes a command; see {@code PaxosNode}. */
-  public CompletableFuture<R> propose(
+  public CompletableFuture<R> propose(C command, Duration timeout, boolean isUrgent) {
+    return propose(command, timeout, isUrgent, null);
+  }
+
+  private CompletableFuture<R> propose(
       C command, Duration timeout, boolean isUrgent, @Nullable GrantMark mark) {
     RunningNode<C, R> now = node;
     String why = refusal;
@@ -311,13 +315,21 @@ public final class NodeSlot<C, R> {
         : submit(timeout, (it, left) -> it.propose(command, left, isUrgent, mark));
   }
 
-  /** Has {@code send} propose the next command of a grant, with the mark that it gets. */
+  /** Proposes one command in the place that it has got among those of its grant. */
+  public interface Place<C, R> {
+    /** Proposes the command. */
+    CompletableFuture<R> propose(C command, Duration timeout);
+  }
+
+  /** Has {@code send} propose the next command of a grant. */
   public <T> CompletableFuture<T> under(
-      Grant grant, Function<GrantMark, CompletableFuture<T>> send) {
+      Grant grant, Function<Place<C, R>, CompletableFuture<T>> send) {
     RunningNode<C, R> now = node;
     return now == null
         ? CompletableFuture.failedFuture(ClientOperations.grantEnded())
-        : now.tasks.under(grant, send);
+        : now.tasks.under(
+            grant,
+            mark -> send.apply((command, timeout) -> propose(command, timeout, false, mark)));
   }
 
   /** Runs a query; see {@code PaxosNode}. */

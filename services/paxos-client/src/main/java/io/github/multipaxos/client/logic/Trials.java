@@ -127,7 +127,7 @@ public final class Trials<C, T> {
     return propose(node, request);
   }
 
-  /** Proposes a request of a leader task, whose place is given before its trial (rule C12). */
+  /** Proposes a request of a leader task, whose place is given before its trial. */
   public CompletableFuture<T> propose(SessionRequest<C> request, Grant grant) {
     return NodeHandle.of(node).under(grant, via -> propose(via, request));
   }
