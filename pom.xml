@@ -87,7 +87,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <jedis.version>8.0.2</jedis.version>
-    <h2.version>2.6.260</h2.version>
+    <h2.version>2.3.232</h2.version>
     <mariadb.version>4.0.0</mariadb.version>
     <mysql.version>26.10.0</mysql.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>

@@ -62,7 +62,7 @@
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <!-- 2.5.252, which Spring Boot 4 chooses, cannot roll back the branch of a closed session. -->
-      <version>2.6.260</version>
+      <version>2.3.232</version>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

@@ -1,15 +1,10 @@
 package io.github.multipaxos.commit;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import org.h2.engine.SessionLocal;
-import org.h2.jdbc.JdbcConnection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,14 +26,10 @@ class H2LinkTest {
   }
 
   @Test
-  void takesADatabaseWhoseStoredSettingIsInEffect() throws SQLException {
+  void refusesADatabaseThatHadNoDelayOnlyWhenItWasLastOpen() throws SQLException {
     link(file() + ";WRITE_DELAY=0");
 
-    assertThatCode(() -> link(file())).doesNotThrowAnyException();
-    try (Connection connection = DriverManager.getConnection(file())) {
-      var session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-      assertThat(session.getDatabase().getStore().getMvStore().getAutoCommitDelay()).isZero();
-    }
+    assertThatThrownBy(() -> link(file())).hasMessageContaining("append ;WRITE_DELAY=0");
   }
 
   @Test
