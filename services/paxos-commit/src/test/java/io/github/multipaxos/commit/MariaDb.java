@@ -58,7 +58,7 @@ final class MariaDb implements Database {
 
   /** Returns the URL for a driver, such as {@code mysql} or {@code mariadb:sequential}. */
   String url(String scheme) {
-    return "jdbc:" + scheme + "://127.0.0.1:" + port + "/test?user=test";
+    return "jdbc:" + scheme + "://127.0.0.1:" + port + "/test?user=test&sslMode=DISABLED";
   }
 
   @Override

@@ -210,7 +210,7 @@ class TransactionTest {
 
       assertThatThrownBy(told::join)
           .cause()
-          .hasFieldOrPropertyWithValue("code", ErrorCodes.NO_SESSION);
+          .hasFieldOrPropertyWithValue("code", ErrorCodes.OTHER_CLUSTER);
       assertThat(a.ends).containsExactly("rollback");
       coordinator.close();
     }
