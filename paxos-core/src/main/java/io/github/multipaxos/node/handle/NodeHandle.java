@@ -111,7 +111,9 @@ public final class NodeHandle<C, R> implements PaxosNode<C, R> {
    */
   public <T> CompletableFuture<T> under(
       Grant grant, Function<PaxosNode<C, R>, CompletableFuture<T>> send) {
-    return node.under(required(grant, "a grant"), next -> send.apply(view(false, next)));
+    return node.under(
+        Objects.requireNonNull(grant, "propose(…) needs a grant, which is null"),
+        next -> send.apply(view(false, next)));
   }
 
   @Override
