@@ -19,13 +19,22 @@ import java.util.function.Consumer;
 public interface RecordStore extends Closeable {
 
   /**
-   * Opens or creates the store, and passes every record to {@code replay}, oldest first. On return
-   * they are all durable. Called once, while the directory of the log is locked.
+   * Opens or creates the store. Called once, while the directory of the log is locked.
    *
+   * @param owner the id of that directory, which a new store keeps durably
+   * @return the id that the store was given when it was new
+   */
+  long open(long owner) throws IOException;
+
+  /**
+   * Passes every record to {@code replay}, oldest first. On return they are all durable. Called
+   * once, after {@link #open}.
+   *
+   * @return the number of records ever written to the store, including the compacted ones
    * @throws IOException if a record of a finished {@link #write} is damaged or missing. Never skip
    *     one: the node would break its promises. Only an interrupted last write may be dropped
    */
-  void open(Consumer<LogRecord> replay) throws IOException;
+  long replay(Consumer<LogRecord> replay) throws IOException;
 
   /** Appends records, and returns only when they would survive a power failure. */
   void write(List<LogRecord> records) throws IOException;
@@ -46,7 +55,8 @@ public interface RecordStore extends Closeable {
   void compact(long throughSlot) throws IOException;
 
   /**
-   * Releases the store. Called once, also if {@link #open} has failed, and during no other call.
+   * Releases the store. Called once, also if {@link #open} has failed or was not called, and during
+   * no other call.
    */
   @Override
   void close() throws IOException;

@@ -42,9 +42,10 @@ public interface FileLog extends DurableLog {
    * DiskState}. The log opens and closes the store. The store may use a subdirectory, which it
    * creates when it is opened. {@link #append} blocks while 64 MiB wait to be written.
    *
-   * <p>The log refuses to open if the store has lost all records, or the directory its identity. It
-   * has no {@link #eraser}, and stops the node if the store's disk is full. The subcommands of
-   * {@code paxos} that read or create a data directory do not know your store.
+   * <p>The log refuses to open if the store belongs to another directory, or has fewer records than
+   * it had when the log was last opened or closed, or when its promise last rose. It has no {@link
+   * #eraser}, and stops the node if the store's disk is full. The subcommands of {@code paxos} that
+   * read or create a data directory do not know your store.
    */
   static FileLog in(Path directory, RecordStore records) {
     return new StoreLog(directory, records);

@@ -167,6 +167,10 @@ final class LogOpening {
       LinkingSnapshotStore snapshots,
       Consumer<LogRecord> replay)
       throws IOException {
+    if (identity.lastSegment() >= StoreLog.NO_RECORDS) {
+      throw new IOException(
+          directory + " has its records in a RecordStore; pass that store to FileLog.in");
+    }
     LogCompactor.deleteLeftovers(identity.firstSegment(), directory);
     SegmentAllocator allocator =
         new SegmentAllocator(directory, options.segmentBytes(), setup.scheduler(), listener);

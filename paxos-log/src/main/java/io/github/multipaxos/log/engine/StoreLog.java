@@ -8,7 +8,7 @@ import io.github.multipaxos.log.identity.FactFiles;
 import io.github.multipaxos.log.identity.FilePeerMemory;
 import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.log.identity.PeersFile;
-import io.github.multipaxos.log.record.RecordMaxima;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
@@ -23,6 +23,7 @@ import io.github.multipaxos.spi.SnapshotStore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
@@ -41,10 +42,12 @@ import org.jspecify.annotations.Nullable;
 /** A {@link FileLog} that has a {@link RecordStore} in place of its segments. */
 public final class StoreLog implements FileLog {
 
-  // The identity file names one of these as the last segment. A log with segments therefore finds
-  // its files missing, and does not take the directory for that of a node without promises.
-  private static final long STORE_IS_EMPTY = 1;
-  private static final long STORE_HAS_RECORDS = 2;
+  /**
+   * The identity file names this number, plus the records that the store must have reached, as the
+   * last segment. No segment has such a number, because its name has twelve digits. A reader of
+   * segments therefore finds them missing, and does not see a node without promises.
+   */
+  static final long NO_RECORDS = 1_000_000_000_000L;
 
   private static final long UNWRITTEN_BYTES = 64 << 20;
   private static final long GROUP_BYTES = 4 << 20;
@@ -52,6 +55,7 @@ public final class StoreLog implements FileLog {
   private final OpenLog.Setup setup;
   private final FileLog unopened; // answers the questions that come before open
   private final RecordStore store;
+  private final Deque<Closeable> unopenedStore = new ArrayDeque<>(); // until Parts has it
   private final AppendQueue queue = new AppendQueue(UNWRITTEN_BYTES);
   private final Semaphore work = new Semaphore(0);
   private final CompletableFuture<Boolean> writerEnded = new CompletableFuture<>();
@@ -60,6 +64,8 @@ public final class StoreLog implements FileLog {
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile SyncListener syncs = new SyncListener() {};
   private volatile @Nullable Parts parts;
+  private LogRecord.Reached reached = LogRecord.Reached.NOTHING; // the writer's, after open
+  private long written; // records, including the compacted ones; the writer's, after open
 
   private record Parts(
       IdentityFile identity,
@@ -78,10 +84,11 @@ public final class StoreLog implements FileLog {
     this.setup = OpenLog.Setup.onDisk(directory, FileLogOptions.DEFAULT);
     this.unopened = FileLog.in(directory);
     this.store = Objects.requireNonNull(store, "records");
+    unopenedStore.push(store);
   }
 
   @Override
-  public Identity open(
+  public synchronized Identity open(
       ClusterId cluster,
       NodeId node,
       Set<NodeId> voters,
@@ -92,46 +99,70 @@ public final class StoreLog implements FileLog {
       throw new IllegalStateException(
           "a FileLog can be opened only once; create another one for " + setup.directory());
     }
-    Parts opened =
-        new LogOpening(setup, listener)
-            .openWith(
-                cluster,
-                node,
-                voters,
-                (identity, peers, snapshots, resources) -> {
-                  resources.push(store);
-                  recover(identity, replay);
-                  return assemble(identity, peers, snapshots, resources, listener);
-                });
-    parts = opened;
-    opened.writer().start();
-    return opened.identity().identity();
+    try {
+      parts =
+          new LogOpening(setup, listener)
+              .openWith(
+                  cluster,
+                  node,
+                  voters,
+                  (identity, peers, snapshots, resources) -> {
+                    resources.push(unopenedStore.pop());
+                    recover(identity, replay);
+                    resources.push(() -> noteProgress(identity));
+                    return assemble(identity, peers, snapshots, resources, listener);
+                  });
+    } catch (IOException | RuntimeException | Error e) {
+      OpenLog.closeAll(unopenedStore, e);
+      throw e;
+    }
+    parts().writer().start();
+    return parts().identity().identity();
   }
 
   private void recover(IdentityFile identity, Consumer<LogRecord> replay) throws IOException {
-    if (!DataDirectoryFiles.segmentsIn(setup.directory().list()).isEmpty()) {
+    long noted = identity.lastSegment();
+    if ((noted != 0 && noted < NO_RECORDS)
+        || !DataDirectoryFiles.segmentsIn(setup.directory().list()).isEmpty()) {
       throw new IOException(
           setup.directory()
               + " has its records in segment files; open it without a RecordStore. To change to"
               + " your store, replace this member by one with a new id and an empty directory");
     }
-    RecordMaxima maxima = new RecordMaxima();
-    AtomicBoolean found = new AtomicBoolean();
-    store.open(replay.andThen(maxima::add).andThen(_ -> found.set(true)));
-    if (found.get() ? identity.identity().boot() == 0 : identity.lastSegment() > STORE_IS_EMPTY) {
-      throw new IOException(
-          setup.directory()
-              + (found.get()
-                  ? " is new, but its RecordStore has records"
-                  : " belongs to a log with records, but its RecordStore is empty")
-              + "; give the node the directory and the store that belong together. If one is lost,"
-              + " replace this member by one with a new id");
+    long owner = identity.owner().incarnation();
+    if (store.open(owner) != owner) {
+      throw wrongStore("belongs to another directory");
     }
-    if (maxima.isFirstEpoch()) {
+    written = store.replay(replay.andThen(this::reach));
+    if (NO_RECORDS + written < noted) {
+      throw wrongStore(
+          "has lost records: it ends after %s, but had reached %s"
+              .formatted(written, noted - NO_RECORDS));
+    }
+    if (reached.promised().epoch() == 0) {
       identity.requireVoters();
     }
-    identity.increaseBoot(
-        setup.randomNumbers().getAsLong(), found.get() ? STORE_HAS_RECORDS : STORE_IS_EMPTY);
+    identity.increaseBoot(setup.randomNumbers().getAsLong(), NO_RECORDS + written);
+  }
+
+  private IOException wrongStore(String problem) {
+    return new IOException(
+        "the RecordStore of "
+            + setup.directory()
+            + " "
+            + problem
+            + "; give the node the directory and the store that belong together. If one is lost,"
+            + " replace this member by one with a new id");
+  }
+
+  private void reach(LogRecord record) {
+    reached = reached.with(record);
+  }
+
+  private void noteProgress(IdentityFile identity) throws IOException {
+    if (identity.lastSegment() < NO_RECORDS + written) {
+      identity.setLastSegment(NO_RECORDS + written);
+    }
   }
 
   private Parts assemble(
@@ -193,8 +224,12 @@ public final class StoreLog implements FileLog {
       if (!records.isEmpty()) {
         syncs.syncBegins();
         store.write(records);
-        if (parts().identity().lastSegment() == STORE_IS_EMPTY) {
-          parts().identity().setLastSegment(STORE_HAS_RECORDS);
+        Ballot promised = reached.promised();
+        boolean isFirst = written == 0;
+        records.forEach(this::reach);
+        written += records.size();
+        if (isFirst || promised.isBelow(reached.promised())) {
+          noteProgress(parts().identity());
         }
         syncs.syncEnds(bytes);
       }
@@ -299,24 +334,31 @@ public final class StoreLog implements FileLog {
 
   @Override
   public void close() throws IOException {
-    isUsed.set(true);
+    Parts open;
+    synchronized (this) { // waits for open
+      isUsed.set(true);
+      open = parts;
+    }
     queue.close();
-    Parts open = parts;
-    if (isClosed.getAndSet(true) || open == null) {
+    if (isClosed.getAndSet(true)) {
       return;
     }
     work.release();
-    if (Thread.currentThread().equals(open.writer())) {
+    if (open == null || Thread.currentThread().equals(open.writer())) {
       queue.abandon(); // a callback cannot wait for the appends behind it
     } else {
       var _ = writerEnded.join(); // the listener hears of a failure
     }
     IOException failure = new IOException("cannot close the log in " + setup.directory());
+    boolean wasInterrupted = Thread.interrupted(); // or the identity file could not be written
     inUse.writeLock().lock();
     try {
-      OpenLog.closeAll(open.resources(), failure);
+      OpenLog.closeAll(open == null ? unopenedStore : open.resources(), failure);
     } finally {
       inUse.writeLock().unlock();
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
     if (failure.getSuppressed().length > 0) {
       throw failure;

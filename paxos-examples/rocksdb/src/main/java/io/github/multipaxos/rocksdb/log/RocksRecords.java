@@ -11,47 +11,71 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.DBOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /** Keeps the records of a log under ascending numbers. Pass it to {@code FileLog.in}. */
 public final class RocksRecords implements RecordStore {
+  private static final byte[] OWNER = {}; // sorts before the keys of the records
+
   private final Path directory;
-  private final Options options;
+  private final Consumer<Options> tuning;
   private final Map<Long, Long> decrees = new ConcurrentHashMap<>(); // from slots to numbers
   private final Map<Long, Long> votes = new ConcurrentHashMap<>();
   private @Nullable RocksDB db;
   private long next;
 
-  /** Creates a store that is not open yet. It closes the options. */
-  public RocksRecords(Path directory, Options options) {
+  /** Creates a store that is not open yet. {@code tuning} may change its options. */
+  public RocksRecords(Path directory, Consumer<Options> tuning) {
     this.directory = directory;
-    this.options = options;
+    this.tuning = tuning;
   }
 
   @Override
-  public void open(Consumer<LogRecord> replay) throws IOException {
-    // By default, RocksDB silently drops everything behind a damaged write.
-    options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
-    try {
+  public long open(long owner) throws IOException {
+    // By default, RocksDB silently drops a missing file of its log, and all behind a damaged write.
+    Properties strict = new Properties();
+    strict.setProperty("track_and_verify_wals_in_manifest", "true"); // has no setter in Java
+    strict.setProperty("wal_recovery_mode", "kTolerateCorruptedTailRecords");
+    try (ColumnFamilyOptions family = new ColumnFamilyOptions(); // loads the native library
+        DBOptions general = DBOptions.getDBOptionsFromProps(strict);
+        Options options = new Options(general, family);
+        WriteOptions synced = new WriteOptions()) {
+      tuning.accept(options);
       db = RocksDB.open(options.setCreateIfMissing(true), directory.toString());
-      try (RocksIterator all = db().newIterator()) {
-        for (all.seekToFirst(); all.isValid(); all.next()) {
-          LogRecord record = LogRecord.fromBytes(all.value());
-          next = numberOf(all.key());
-          index(record);
-          replay.accept(record);
-        }
-        all.status(); // An iterator also ends when it cannot read.
+      if (db().get(OWNER) == null) {
+        db().put(synced.setSync(true), OWNER, key(owner));
       }
+      return numberOf(db().get(OWNER));
+    } catch (RocksDBException e) {
+      throw failure(e);
+    }
+  }
+
+  @Override
+  public long replay(Consumer<LogRecord> replay) throws IOException {
+    try (RocksIterator all = db().newIterator()) {
+      for (all.seek(key(0)); all.isValid(); all.next()) {
+        if (next > 0 && numberOf(all.key()) != next) {
+          throw new IOException(directory + " has lost record " + next + "; replace this member");
+        }
+        LogRecord record = LogRecord.fromBytes(all.value());
+        next = numberOf(all.key());
+        index(record);
+        replay.accept(record);
+      }
+      all.status(); // An iterator also ends when it cannot read.
+      return next;
     } catch (RocksDBException e) {
       throw failure(e);
     }
@@ -108,7 +132,7 @@ public final class RocksRecords implements RecordStore {
   @Override
   public void compact(long throughSlot) throws IOException {
     try (RocksIterator all = db().newIterator()) {
-      for (all.seekToFirst(); all.isValid(); all.next()) {
+      for (all.seek(key(0)); all.isValid(); all.next()) {
         var reached = LogRecord.Reached.NOTHING.with(LogRecord.fromBytes(all.value()));
         if (reached.votedThrough() > throughSlot || reached.compactedThrough() == throughSlot) {
           long firstKept = numberOf(all.key());
@@ -129,7 +153,6 @@ public final class RocksRecords implements RecordStore {
     if (db != null) {
       db.close();
     }
-    options.close();
   }
 
   private RocksDB db() {

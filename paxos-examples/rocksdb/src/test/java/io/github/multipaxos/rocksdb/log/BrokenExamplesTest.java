@@ -1,6 +1,7 @@
 package io.github.multipaxos.rocksdb.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.examples.sockets.Sockets;
@@ -100,12 +101,13 @@ public class BrokenExamplesTest {
   }
 
   @Test
-  void logOverwritesRecordsAfterACompactionAndARestart() throws Exception {
+  void logNumbersItsRecordsAnewAfterACompactionAndARestart() throws Exception {
     assertCaught(
         "next = numberOf(all.key());",
         "",
-        DurableLogConformance::keepsTheCompactedRecordAndAllLaterRecords,
-        DELETED);
+        suite ->
+            assertThatNoException().isThrownBy(suite::keepsTheCompactedRecordAndAllLaterRecords),
+        "has lost record");
   }
 
   @Test
@@ -132,10 +134,10 @@ public class BrokenExamplesTest {
   }
 
   @Test
-  void logReplaysTheNewestRecordFirst() throws Exception {
+  void logSwapsNeighbouringRecords() throws Exception {
     assertCaught(
-        "all.seekToFirst(); all.isValid(); all.next()",
-        "all.seekToLast(); all.isValid(); all.prev()",
+        "replay.accept(record)",
+        "replay.accept(get((next - 1) ^ 1).orElse(record))",
         DurableLogConformance::replaysTheSameRecordsAtEachOpening,
         "must replay the same records");
   }

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
-import org.rocksdb.Options;
 
 /** The process of a member that has its state and its log in RocksDB, and talks over sockets. */
 final class OwnPartsMain implements Answers {
@@ -37,7 +36,7 @@ final class OwnPartsMain implements Answers {
     PaxosNode.Builder<Command, Long> builder =
         PaxosNode.builder(machine, Command.CODEC)
             .diskState(store)
-            .log(FileLog.in(log, new RocksRecords(log.resolve("records"), new Options())))
+            .log(FileLog.in(log, new RocksRecords(log.resolve("records"), _ -> {})))
             .transport(Transport.over(new Sockets()))
             .config(PaxosConfig.builder().operationTimeout(Duration.ofMinutes(1)).build());
     node =

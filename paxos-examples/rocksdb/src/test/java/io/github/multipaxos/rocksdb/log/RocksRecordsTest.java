@@ -15,13 +15,14 @@ import io.github.multipaxos.testkit.conformance.DurableLogConformance;
 import io.github.multipaxos.testkit.conformance.LogStorage;
 import io.github.multipaxos.testkit.conformance.SnapshotStoreConformance;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
 
 @NeedsRocksDb
 class RocksRecordsTest implements DurableLogConformance, SnapshotStoreConformance {
@@ -37,7 +38,7 @@ class RocksRecordsTest implements DurableLogConformance, SnapshotStoreConformanc
 
   private DurableLog log(String directory, String records) {
     return FileLog.in(
-        parent.resolve(directory), new RocksRecords(parent.resolve(records), new Options()));
+        parent.resolve(directory), new RocksRecords(parent.resolve(records), _ -> {}));
   }
 
   /** Opens a log, appends to it and closes it, and returns what it has replayed. */
@@ -51,36 +52,46 @@ class RocksRecordsTest implements DurableLogConformance, SnapshotStoreConformanc
   }
 
   @Test
-  void isRefusedIfItHasLostItsRecords() throws IOException {
+  void isRefusedIfItHasLostTheFileOfItsLatestWrites() throws IOException {
     var _ = run(log("a", "records"), PROMISE);
-
-    assertThatIOException()
-        .isThrownBy(() -> run(log("a", "empty")))
-        .withMessageContaining("its RecordStore is empty");
-    assertThat(run(log("a", "records"))).containsExactly(PROMISE);
-  }
-
-  @Test
-  void isRefusedBesideANewDirectory() throws IOException {
-    var _ = run(log("a", "records"), PROMISE);
-
-    for (int attempt = 0; attempt < 2; attempt++) {
-      assertThatIOException()
-          .isThrownBy(() -> run(log("b", "records")))
-          .withMessageContaining("is new, but its RecordStore has records");
+    try (var files = Files.newDirectoryStream(parent.resolve("records"), "*.log")) {
+      for (Path file : files) {
+        Files.delete(file);
+      }
     }
+
+    assertThatIOException().isThrownBy(() -> run(log("a", "records")));
   }
 
   @Test
-  void doesNotShareADirectoryWithSegments() throws IOException {
+  void isRefusedBesideAnotherDirectory() throws IOException {
     var _ = run(log("a", "records"), PROMISE);
-    var _ = run(FileLog.in(parent.resolve("b")), PROMISE);
 
-    assertThatIOException().isThrownBy(() -> run(FileLog.in(parent.resolve("a"))));
     assertThatIOException()
-        .isThrownBy(() -> run(log("b", "empty")))
-        .withMessageContaining("segment files");
+        .isThrownBy(() -> run(log("b", "records")))
+        .withMessageContaining("belongs to another directory");
     assertThat(run(log("a", "records"))).containsExactly(PROMISE);
+  }
+
+  @Test
+  void letsRocksDbVerifyTheFilesOfItsLog() throws IOException {
+    var _ = run(log("a", "records"));
+
+    assertThat(parent.resolve("records/LOG"))
+        .content()
+        .contains("track_and_verify_wals_in_manifest: 1");
+  }
+
+  @Test
+  void throwsAtAGapInItsKeys() throws Exception {
+    var _ = run(log("a", "records"), PROMISE, PROMISE, PROMISE);
+    try (RocksDB db = RocksDB.open(parent.resolve("records").toString())) {
+      db.delete(new byte[] {0, 0, 0, 0, 0, 0, 0, 1});
+    }
+
+    assertThatIOException()
+        .isThrownBy(() -> run(log("a", "records")))
+        .withMessageContaining("has lost record 1");
   }
 
   @Test
@@ -88,8 +99,9 @@ class RocksRecordsTest implements DurableLogConformance, SnapshotStoreConformanc
     LogRecord mark = new LogRecord.Compacted(1);
     var _ = run(log("a", "records"), new LogRecord.Learnt(1, Decree.Noop.INSTANCE), mark, PROMISE);
 
-    try (RocksRecords store = new RocksRecords(parent.resolve("records"), new Options())) {
-      store.open(_ -> {});
+    try (RocksRecords store = new RocksRecords(parent.resolve("records"), _ -> {})) {
+      var _ = store.open(0);
+      var _ = store.replay(_ -> {});
       store.compact(1);
     }
 

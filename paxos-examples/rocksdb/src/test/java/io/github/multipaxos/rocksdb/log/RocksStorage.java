@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.rocksdb.Options;
 
 /**
@@ -41,7 +42,7 @@ final class RocksStorage implements LogStorage, StorageFaults {
   @Override
   public DurableLog newLog() throws ReflectiveOperationException {
     RecordStore store =
-        type.getConstructor(Path.class, Options.class)
+        type.getConstructor(Path.class, Consumer.class)
             .newInstance(directory.resolve("records"), options());
     InvocationHandler faulty =
         (_, method, arguments) -> {
@@ -59,11 +60,9 @@ final class RocksStorage implements LogStorage, StorageFaults {
         directory, (RecordStore) Proxy.newProxyInstance(type.getClassLoader(), types, faulty));
   }
 
-  private static Options options() {
-    return new Options()
-        .setManualWalFlush(true)
-        .setAllowFAllocate(false)
-        .setDisableAutoCompactions(true);
+  private static Consumer<Options> options() {
+    return it ->
+        it.setManualWalFlush(true).setAllowFAllocate(false).setDisableAutoCompactions(true);
   }
 
   private void awaitDisk() throws IOException {
