@@ -9,14 +9,17 @@ import java.util.Optional;
 
 /**
  * Opens connections that carry arrays of bytes, called frames. {@link Transport#over} makes a
- * transport of it. The methods block, and several threads call them.
+ * transport of it. The methods block unless they say otherwise, and several threads call them.
  */
 public interface Connector extends Closeable {
 
   /** Begins to listen at the address of this node. Called once, before the other methods. */
   void listen(Member self) throws IOException;
 
-  /** Waits for a connection from anybody. After a failure it is called again. */
+  /**
+   * Waits for a connection from anybody. After a failure it is called again. Must not wait for the
+   * caller to send anything: leave a TLS handshake to the link's first read.
+   */
   Link accept() throws IOException;
 
   /**
@@ -48,12 +51,19 @@ public interface Connector extends Closeable {
      */
     byte[] read(int maxBytes) throws IOException;
 
-    /** See {@link Meeting.Connection#authenticate}. By default, a link believes every claim. */
+    /**
+     * See {@link Meeting.Connection#authenticate}. Called after the first read, and must not wait
+     * for the peer. By default, a link believes every claim.
+     */
     default Optional<String> authenticate(NodeId claimed) {
       return Optional.empty();
     }
 
-    /** Lets a waiting read or write throw. Called by any thread, perhaps more than once. */
+    /**
+     * Lets a waiting read or write throw. Called by any thread, perhaps more than once. Must not
+     * block: a TLS link closes its underlying socket, because {@code SSLSocket.close} can wait for
+     * a blocked write.
+     */
     @Override
     void close() throws IOException;
   }

@@ -16,6 +16,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +51,9 @@ final class ConnectorTransport implements Transport {
   private static final int MAX_GREETING_BYTES = 1 + Greeting.MAX_BYTES;
   private static final int MAX_MESSAGE_BYTES = 64 << 20;
   private static final int QUEUE_BYTES = 16 << 20;
-  private static final int MAX_STRANGERS = 64;
+  private static final int MAX_STRANGERS = 64; // callers before the end of their handshake
+  private static final int MAX_GUESTS = 16; // accepted callers that are no members
+  private static final String CALLED_AGAIN = "the peer has called again";
   private static final long TICK_MILLIS = 500;
   private static final Duration HANDSHAKE_TIME = Duration.ofSeconds(10);
   private static final Duration ACTIVE_TIME = Duration.ofSeconds(2);
@@ -69,6 +73,7 @@ final class ConnectorTransport implements Transport {
   private final Set<NodeId> dialled = ConcurrentHashMap.newKeySet();
   private final Map<NodeId, Line> calls = new ConcurrentHashMap<>(); // only open ones
   private final Map<NodeId, Line> answers = new ConcurrentHashMap<>(); // only open ones
+  private final Map<NodeId, Member> detours = new ConcurrentHashMap<>(); // see alternate
   private final Map<NodeId, ConnectionProblem> problems = new ConcurrentHashMap<>();
   private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
   private final Set<NodeId> lost = new HashSet<>(); // guarded by this
@@ -146,12 +151,12 @@ final class ConnectorTransport implements Transport {
     while (!isClosed()) {
       try {
         Connector.Link link = connector.accept();
-        if (lines.stream().filter(it -> it.peer == null).count() < MAX_STRANGERS) {
-          Line line = new Line(link, null);
-          spawn(line::serve);
-        } else {
-          closeQuietly(link);
+        List<Line> strangers = lines.stream().filter(it -> it.peer == null).toList();
+        if (strangers.size() >= MAX_STRANGERS) {
+          Collections.min(strangers, Comparator.comparingLong(it -> it.heardNanos))
+              .end("too many callers have not finished their handshake");
         }
+        spawn(new Line(link, null)::serve);
       } catch (IOException | RuntimeException _) {
         var _ = closed.await(TICK_MILLIS, MILLISECONDS); // the callers report it, and call again
       }
@@ -180,6 +185,8 @@ final class ConnectorTransport implements Transport {
     answers.forEach((id, line) -> line.callBack.ifPresent(it -> wanted.put(id, it)));
     members.forEach(it -> wanted.put(it.id(), it));
     wanted.remove(node().id());
+    detours.keySet().retainAll(wanted.keySet());
+    wanted.replaceAll(detours::getOrDefault);
     for (Member peer : wanted.values()) {
       if (dialled.add(peer.id())) {
         spawn(() -> dial(peer));
@@ -189,13 +196,27 @@ final class ConnectorTransport implements Transport {
   }
 
   private void dial(Member peer) {
+    boolean hasOpened = false;
     try {
-      new Line(connector.connect(peer), peer).serve();
+      Line line = new Line(connector.connect(peer), peer);
+      line.serve();
+      hasOpened = line.hasOpened;
     } catch (IOException | RuntimeException e) {
       problems.put(peer.id(), unreachable(peer.address() + ": " + e));
       onUnreachable(peer.id(), e instanceof ConnectException);
     } finally {
+      if (!hasOpened) {
+        alternate(peer.id());
+      }
       dialled.remove(peer.id());
+    }
+  }
+
+  /** Changes between the listed address and the one that the peer's open call advertises. */
+  private void alternate(NodeId peer) {
+    Line answer = answers.get(peer);
+    if (detours.remove(peer) == null && answer != null) {
+      answer.callBack.ifPresent(it -> detours.put(peer, it));
     }
   }
 
@@ -209,15 +230,31 @@ final class ConnectorTransport implements Transport {
     }
   }
 
-  private synchronized void onOpen(NodeId peer, Line line) {
-    if (!line.hasEnded.get() && !isClosed()) {
-      line.sameKind().put(peer, line);
-      if (calls.containsKey(peer) && answers.containsKey(peer) && connected.add(peer)) {
-        problems.remove(peer);
-        lost.remove(peer);
-        node().receiver().connected(peer);
-      }
+  /** Returns the line that this one displaces, which the caller must end. */
+  private synchronized @Nullable Line onOpen(NodeId peer, Line line) {
+    if (line.hasEnded.get() || isClosed()) {
+      return null;
     }
+    Line earlier = line.sameKind().get(peer);
+    if (earlier != null) {
+      onEnd(peer, earlier, CALLED_AGAIN);
+    } else if (line.target == null
+        && isGuest(peer)
+        && answers.keySet().stream().filter(this::isGuest).count() >= MAX_GUESTS) {
+      line.close(unreachable("too many nodes that are no members are connected"));
+      return null;
+    }
+    line.sameKind().put(peer, line);
+    if (calls.containsKey(peer) && answers.containsKey(peer) && connected.add(peer)) {
+      problems.remove(peer);
+      lost.remove(peer);
+      node().receiver().connected(peer);
+    }
+    return earlier;
+  }
+
+  private boolean isGuest(NodeId peer) {
+    return members.stream().noneMatch(it -> it.id().equals(peer));
   }
 
   private synchronized void onEnd(NodeId peer, Line line, String reason) {
@@ -325,6 +362,7 @@ final class ConnectorTransport implements Transport {
     private volatile Optional<Member> callBack = Optional.empty();
     private volatile @Nullable ConnectionProblem refusal;
     private volatile boolean isOpen;
+    private volatile boolean hasOpened;
 
     Line(Connector.Link link, @Nullable Member target) {
       this.link = link;
@@ -419,8 +457,6 @@ final class ConnectorTransport implements Transport {
     void end(String reason) {
       if (hasEnded.compareAndSet(false, true)) {
         isOpen = false;
-        closeQuietly(link);
-        lines.remove(this);
         settled.countDown();
         ConnectionProblem problem = Objects.requireNonNullElse(refusal, unreachable(reason));
         queue.add(new Outgoing(problem, 0)); // wakes the writer
@@ -428,8 +464,13 @@ final class ConnectorTransport implements Transport {
           problems.put(target.id(), problem);
         }
         NodeId known = peer;
-        if (known != null) {
-          onEnd(known, this, problem.reason());
+        try {
+          if (known != null) {
+            onEnd(known, this, problem.reason());
+          }
+        } finally {
+          lines.remove(this);
+          closeQuietly(link); // last, so that a link that blocks here holds up no report
         }
       }
     }
@@ -441,14 +482,14 @@ final class ConnectorTransport implements Transport {
 
     @Override
     public void open(NodeId id, String address) {
-      Line earlier = sameKind().get(id);
-      if (earlier != null) {
-        earlier.end("the peer has called again");
-      }
       peer = id;
       callBack = address.isEmpty() ? Optional.empty() : Optional.of(Member.parse(id, address));
       isOpen = true;
-      onOpen(id, this);
+      hasOpened = true;
+      Line earlier = onOpen(id, this);
+      if (earlier != null) {
+        earlier.end(CALLED_AGAIN);
+      }
       var _ = dialWanted();
     }
 
