@@ -13,8 +13,9 @@ import java.util.function.Consumer;
  * Keeps the records of a log in order, for example in a database. {@code FileLog.in(directory,
  * store)} makes a {@link DurableLog} of it. Convert the records with {@link LogRecord#toBytes}.
  *
- * <p>All methods may block. One thread writes, while others read and compact. If a method throws
- * after {@link #open}, the node stops.
+ * <p>All methods may block. One thread writes, while others read and compact. If a write or a
+ * compaction throws, the node stops. So it does if it cannot read a decree that it must apply. A
+ * failed read for a peer is only logged, and the peer asks another member.
  */
 public interface RecordStore extends Closeable {
 

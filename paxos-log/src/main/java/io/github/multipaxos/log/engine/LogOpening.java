@@ -167,7 +167,7 @@ final class LogOpening {
       LinkingSnapshotStore snapshots,
       Consumer<LogRecord> replay)
       throws IOException {
-    if (identity.lastSegment() >= StoreLog.NO_RECORDS) {
+    if (identity.lastSegment() >= LogFormat.NO_RECORDS) {
       throw new IOException(
           directory + " has its records in a RecordStore; pass that store to FileLog.in");
     }

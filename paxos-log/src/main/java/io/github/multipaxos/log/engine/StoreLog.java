@@ -1,5 +1,7 @@
 package io.github.multipaxos.log.engine;
 
+import static io.github.multipaxos.log.format.LogFormat.NO_RECORDS;
+
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.engine.AppendQueue.QueuedAppend;
@@ -23,6 +25,7 @@ import io.github.multipaxos.spi.SnapshotStore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -32,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -42,19 +46,13 @@ import org.jspecify.annotations.Nullable;
 /** A {@link FileLog} that has a {@link RecordStore} in place of its segments. */
 public final class StoreLog implements FileLog {
 
-  /**
-   * The identity file names this number, plus the records that the store must have reached, as the
-   * last segment. No segment has such a number, because its name has twelve digits. A reader of
-   * segments therefore finds them missing, and does not see a node without promises.
-   */
-  static final long NO_RECORDS = 1_000_000_000_000L;
-
   private static final long UNWRITTEN_BYTES = 64 << 20;
   private static final long GROUP_BYTES = 4 << 20;
 
   private final OpenLog.Setup setup;
   private final FileLog unopened; // answers the questions that come before open
   private final RecordStore store;
+  private final long noteNanos;
   private final Deque<Closeable> unopenedStore = new ArrayDeque<>(); // until Parts has it
   private final AppendQueue queue = new AppendQueue(UNWRITTEN_BYTES);
   private final Semaphore work = new Semaphore(0);
@@ -65,6 +63,7 @@ public final class StoreLog implements FileLog {
   private volatile SyncListener syncs = new SyncListener() {};
   private volatile @Nullable Parts parts;
   private LogRecord.Reached reached = LogRecord.Reached.NOTHING; // the writer's, after open
+  private long notedNanos = System.nanoTime(); // the writer's
   private long written; // records, including the compacted ones; the writer's, after open
 
   private record Parts(
@@ -81,6 +80,12 @@ public final class StoreLog implements FileLog {
 
   /** Creates a log that is not open yet. */
   public StoreLog(Path directory, RecordStore store) {
+    this(directory, store, Duration.ofSeconds(1));
+  }
+
+  /** Creates a log that notes at this interval how many records the store must have. */
+  StoreLog(Path directory, RecordStore store, Duration noteInterval) {
+    this.noteNanos = noteInterval.toNanos();
     this.setup = OpenLog.Setup.onDisk(directory, FileLogOptions.DEFAULT);
     this.unopened = FileLog.in(directory);
     this.store = Objects.requireNonNull(store, "records");
@@ -201,10 +206,10 @@ public final class StoreLog implements FileLog {
   private void writeUntilClosed(FailureListener listener) {
     try {
       for (boolean isLast = false; !isLast; ) {
-        work.acquireUninterruptibly();
-        var _ = work.drainPermits();
+        awaitWork();
         isLast = isClosed.get();
         writeQueued();
+        noteProgressIfDue();
       }
       writerEnded.complete(true);
     } catch (IOException | RuntimeException | Error e) {
@@ -214,6 +219,23 @@ public final class StoreLog implements FileLog {
           "cannot write the log of %s (%s); check its RecordStore and the disk, then restart the node"
               .formatted(setup.directory(), e),
           e);
+    }
+  }
+
+  private void awaitWork() {
+    try {
+      var _ = work.tryAcquire(noteNanos, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      // Only a close ends the writer.
+    }
+    var _ = work.drainPermits();
+  }
+
+  private void noteProgressIfDue() throws IOException {
+    long now = System.nanoTime();
+    if (now - notedNanos >= noteNanos) {
+      notedNanos = now;
+      noteProgress(parts().identity());
     }
   }
 
@@ -235,6 +257,7 @@ public final class StoreLog implements FileLog {
       }
       queue.release(bytes);
       group.forEach(it -> it.whenDurable().run());
+      noteProgressIfDue();
     }
   }
 

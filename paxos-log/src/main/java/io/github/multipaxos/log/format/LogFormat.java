@@ -12,6 +12,13 @@ import java.util.regex.Pattern;
 /** Defines the file names, sizes and encodings that all files of a log share. */
 public final class LogFormat {
 
+  /**
+   * In the directory of a {@code RecordStore}, the identity file names this number, plus the
+   * records that the store must have reached, as the last segment. No segment has such a number,
+   * because its name has twelve digits.
+   */
+  public static final long NO_RECORDS = 1_000_000_000_000L;
+
   /** The size of a sector in bytes. A disk writes a sector completely or not at all. */
   public static final int SECTOR_BYTES = 512;
 

@@ -60,6 +60,12 @@ public final class LogInspection {
   public void walk(LogVisitor visitor) throws IOException {
     checkIsLog();
     IdentityCopy identity = inspectIdentity(visitor);
+    if (identity != null && identity.lastSegment() >= LogFormat.NO_RECORDS) {
+      throw new IOException(
+          directory
+              + " has its records in a RecordStore of the application, which only the node can"
+              + " read; start the node, which checks that store");
+    }
     if (directory.list().contains(LogFormat.PEERS)) {
       PeersCopy peers = new DualCopyInspection<>(directory, formats.peers(), visitor).inspect();
       if (peers != null) {

@@ -7,6 +7,7 @@ import static io.github.multipaxos.log.fixture.TestRecords.promised;
 import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.file.DiskDirectory;
@@ -19,7 +20,9 @@ import io.github.multipaxos.spi.RecordStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,9 +51,9 @@ class StoreLogTest {
     run(log());
 
     assertRefused(FileLog.in(directory), "in a RecordStore");
-    RecordingVisitor inspection = RecordingVisitor.in(new DiskDirectory(directory));
-    assertThat(inspection.isDamaged()).isTrue();
-    assertThat(inspection.findings()).hasSize(1);
+    assertThatIOException()
+        .isThrownBy(() -> RecordingVisitor.in(new DiskDirectory(directory)))
+        .withMessageContainingAll(directory.toString(), "in a RecordStore");
   }
 
   @Test
@@ -100,6 +103,22 @@ class StoreLogTest {
       persist(log, voted(1, 1, "a"));
 
       assertThat(directory.resolve(LogFormat.IDENTITY)).hasBinaryContent(before);
+    }
+  }
+
+  @Test
+  void notesVotesAfterItsIntervalAlthoughNothingFollowsThem() throws IOException {
+    try (FileLog log = new StoreLog(directory, store, Duration.ofMillis(10))) {
+      open(log, promised(1));
+      byte[] before = Files.readAllBytes(directory.resolve(LogFormat.IDENTITY));
+
+      persist(log, voted(1, 1, "a"));
+
+      await()
+          .until(
+              () ->
+                  !Arrays.equals(
+                      before, Files.readAllBytes(directory.resolve(LogFormat.IDENTITY))));
     }
   }
 
@@ -156,7 +175,7 @@ class StoreLogTest {
   }
 
   private FileLog log() {
-    return FileLog.in(directory, store);
+    return new StoreLog(directory, store, Duration.ofDays(1));
   }
 
   private void open(FileLog log, LogRecord... records) throws IOException {
