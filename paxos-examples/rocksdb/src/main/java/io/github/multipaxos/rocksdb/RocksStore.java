@@ -712,7 +712,8 @@ public final class RocksStore implements DiskState, Closeable {
     List<String> own = Files.exists(home.resolve(LOCK)) ? List.of(LOCK, DATABASE) : List.of();
     for (Path entry : filesIn(home).stream().sorted().toList()) {
       String name = entry.getFileName().toString();
-      if (!own.contains(name) && !name.equals("lost+found")) {
+      boolean isSetAside = name.startsWith("." + DATABASE + ".retired"); // A host does that.
+      if (!own.contains(name) && !isSetAside && !name.equals("lost+found")) {
         throw new IOException(
             home
                 + " contains "

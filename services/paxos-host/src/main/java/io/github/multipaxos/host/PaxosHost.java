@@ -271,8 +271,8 @@ public interface PaxosHost extends AutoCloseable {
    *
    * <p>Only a member can request the change. If a host requests its own removal, and the change
    * fails in a group other than the main group, the host stays a member of the main group. Repeat
-   * the change on a host that remains a member. A new host that has a store on disk, or still has
-   * the data of a removed replica, may need a restart, which its {@link #warnings} then ask for.
+   * the change on a host that remains a member. A new host that still has the data of a removed
+   * replica may need a restart, which its {@link #warnings} then ask for.
    *
    * @param change edits the members; called several times for each group
    * @throws IllegalArgumentException if the edit is invalid in every group
@@ -313,8 +313,8 @@ public interface PaxosHost extends AutoCloseable {
 
   /**
    * Waits until the host, its main group or all its groups have failed, and returns the reason; or
-   * until the host is closed, and returns empty. The threads of a host do not keep the process
-   * alive.
+   * until the host is closed, and returns empty. Except for that of a status port, the threads of a
+   * host do not keep the process alive.
    *
    * @throws IllegalStateException if called on one of these threads
    */

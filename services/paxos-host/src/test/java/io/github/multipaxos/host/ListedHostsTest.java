@@ -323,7 +323,7 @@ class ListedHostsTest {
   }
 
   @Test
-  void asksForARestartToGiveAStoreOnDiskAnotherId() throws IOException {
+  void givesAStoreOnDiskItsIdWithoutARestart() throws IOException {
     try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
       replaceLostDirectory(hosts);
       hosts.start(4, "main");
@@ -332,11 +332,10 @@ class ListedHostsTest {
       builder.start();
 
       var change = hosts.host(1).changeMembers(to -> to.add(4, hosts.address(4)));
-      hosts.until(() -> hosts.host(4).warnings().toString().contains("restart this host"));
-      hosts.start(4, "main a");
       change.join();
 
       assertThat(hosts.voters(1, "a")).containsExactly(1, 2, 10_003, 10_004);
+      assertThat(hosts.data(4).resolve("groups/a/.retired")).doesNotExist();
     }
   }
 

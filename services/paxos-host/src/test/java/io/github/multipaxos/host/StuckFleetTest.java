@@ -313,7 +313,7 @@ class StuckFleetTest {
       hosts.lose(3, "groups/a");
       hosts.start(3, "main a", "groups.a.lost=3");
       hosts.until(() -> hosts.voters(1, "a").equals(List.of(1, 2, 10_003)));
-      hosts.start(4, "main");
+      hosts.start(4, "main", "groups.a.join=true"); // With this setting, it guesses its id.
       withStore(hosts, 4, "a");
       var _ = hosts.host(1).changeMembers(to -> to.add(4, hosts.address(4)));
       hosts.until(() -> hosts.host(4).warnings().toString().contains("restart this host"));

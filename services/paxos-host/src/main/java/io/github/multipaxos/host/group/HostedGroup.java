@@ -135,7 +135,7 @@ public final class HostedGroup implements Guest<PaxosNode<?, ?>> {
     progress.begin(options.clusterOf(group).name(), options.id()); // The metrics need the name.
     replicas.showStart(group, progress);
     try {
-      configure(starts.decide(group));
+      configure(starts.decide(group, NodeBuilder.of(builder).hasDiskState()));
     } catch (IOException | RuntimeException e) {
       replicas.remove(group);
       throw e;

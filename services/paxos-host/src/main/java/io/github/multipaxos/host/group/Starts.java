@@ -62,8 +62,12 @@ public final class Starts {
     this.founders = founders;
   }
 
-  /** Returns how a group starts, or throws if it must not. */
-  Start decide(String group) throws IOException {
+  /**
+   * Returns how a group starts, or throws if it must not.
+   *
+   * @param hasStore whether its state machine has a store on disk, which only one replica can open
+   */
+  Start decide(String group, boolean hasStore) throws IOException {
     stored.requireSpelling(group);
     Path path = options.directoryOf(group);
     int told = finishExchange(group);
@@ -82,7 +86,7 @@ public final class Starts {
         || note.filter(it -> options.isLost(group, it.replica())).isPresent()) {
       return ask(group);
     }
-    Start start = note.isPresent() ? replace(group, note.get()) : create(group);
+    Start start = note.isPresent() ? replace(group, note.get()) : create(group, hasStore);
     if (start.isDeferred()) {
       Volumes.requireUsable(path);
     }
@@ -316,7 +320,7 @@ public final class Starts {
     return join(next, Origin.ADDED);
   }
 
-  private Start create(String group) throws IOException {
+  private Start create(String group, boolean hasStore) throws IOException {
     Settings own = options.own(group);
     if (own.isOn("existing")) {
       throw new IOException(
@@ -328,7 +332,9 @@ public final class Starts {
     if (own.isOn("join") || (own.has("generation") && options.generationOf(group) > 0)) {
       return join(joining, Origin.ADDED);
     } else if (options.joins() && isNewHost) {
-      return join(joining, Origin.FIRST);
+      // A store could get no other id without a restart, so its id is not guessed.
+      boolean awaitsId = hasStore && options.generationOf(group) == 0;
+      return awaitsId ? ask(group) : join(joining, Origin.FIRST);
     } else if (directory.isElsewhere(group)) {
       return ask(group);
     }
