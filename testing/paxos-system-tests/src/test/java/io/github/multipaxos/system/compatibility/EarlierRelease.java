@@ -2,7 +2,12 @@ package io.github.multipaxos.system.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Finds the servers of an earlier release, which {@code .ci/upgrade-from} builds. */
 public final class EarlierRelease {
@@ -26,6 +31,30 @@ public final class EarlierRelease {
     if (!status.contains(FINALIZED)) {
       assertThat(status).contains("is not ready", "paxos members upgrade");
     }
+  }
+
+  /**
+   * Compiles programs of these tests for the earlier release, with their upgrade steps undone.
+   *
+   * @return the class path on which they run
+   */
+  public static String compile(Path directory, Class<?>... programs) throws IOException {
+    Path classes = Files.createDirectory(directory.resolve("earlier-classes"));
+    List<String> arguments = new ArrayList<>(List.of("-cp", jar("kv-server").toString()));
+    for (Class<?> program : programs) {
+      String source =
+          Files.readString(Path.of("src/test/java", program.getName().replace('.', '/') + ".java"))
+              .replace("NodeDetails", "NodeStatus")
+              .replace("PaxosNode::details", "PaxosNode::status")
+              .replaceAll("import .*CallOptions;", "")
+              .replaceAll(
+                  "(new \\w+\\([^()]*\\)),\\s*CallOptions.defaults\\(\\).withKey\\((.*\\))\\)\\)",
+                  "$2, $1)");
+      Path copy = classes.resolve(program.getSimpleName() + ".java");
+      arguments.add(Files.writeString(copy, source).toString());
+    }
+    var _ = FrozenPrograms.compile(arguments, classes);
+    return jar("kv-server") + File.pathSeparator + classes;
   }
 
   /** Returns the jar of a server, such as {@code kv-server}. */

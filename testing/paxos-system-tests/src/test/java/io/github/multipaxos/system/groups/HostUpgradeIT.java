@@ -7,20 +7,18 @@ import io.github.multipaxos.system.compatibility.EarlierRelease;
 import io.github.multipaxos.system.groups.HostProcess.Reply;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.Wait;
-import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -45,23 +43,14 @@ class HostUpgradeIT {
   private final String newcomer = "127.0.0.1:" + Loopback.freePort();
 
   @TempDir private Path directory;
+  private String earlierClassPath;
 
   /** The highest priority that a host has been given. */
   private int priority;
 
-  /** The arguments are the groups, separated by commas, and settings as {@code KEY=VALUE}. */
-  static final class Program {
-    private Program() {}
-
-    public static void main(String[] args) throws IOException {
-      Map<String, String> settings = new HashMap<>();
-      for (int i = 1; i < args.length; i++) {
-        String[] setting = args[i].split("=", 2);
-        settings.put(setting[0], setting[1]);
-      }
-      PaxosHost host = PaxosHost.builder().settings(Settings.of(settings)).start();
-      new ListHost(host, List.of(args[0].split(","))).serve();
-    }
+  @BeforeEach
+  void compile() throws IOException {
+    earlierClassPath = EarlierRelease.compile(directory, ListHost.class, ListHostMain.class);
   }
 
   @AfterEach
@@ -188,9 +177,11 @@ class HostUpgradeIT {
   }
 
   private HostProcess start(int id, Path jar, String... settings) throws IOException {
+    String classPath =
+        jar.equals(earlier) ? earlierClassPath : jar + File.pathSeparator + "target/test-classes";
     Jvm program =
         Jvm.small(192)
-            .add("-cp", jar + File.pathSeparator + "target/test-classes", Program.class.getName())
+            .add("-cp", classPath, ListHostMain.class.getName())
             .add(String.join(",", groups), "id=" + id, "data=" + directory.resolve("data-" + id))
             .add(id <= 3 ? "members=" + founders : "join-as=" + newcomer)
             .addAll(List.of(settings));

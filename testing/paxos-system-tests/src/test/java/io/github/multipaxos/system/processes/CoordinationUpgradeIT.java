@@ -37,13 +37,13 @@ class CoordinationUpgradeIT {
 
   /** The loaders stay open, because the library's shared threads outlive their clients. */
   @BeforeAll
-  static void compile(@TempDir Path classes) throws IOException {
+  static void compile(@TempDir Path oldClasses, @TempDir Path newClasses) throws IOException {
     earlier = EarlierRelease.jar("coordination-server");
-    FrozenPrograms programs =
-        FrozenPrograms.compile(
-            earlier.toString(), classes, "upgrades/RemoteLock", "upgrades/CustomService");
-    oldPrograms = programs.on(earlier);
-    newPrograms = programs.onThisRelease();
+    String[] programs = {"upgrades/RemoteLock", "upgrades/CustomService"};
+    oldPrograms = FrozenPrograms.compile(earlier.toString(), oldClasses, programs).on(earlier);
+    newPrograms =
+        FrozenPrograms.compile(System.getProperty("java.class.path"), newClasses, programs)
+            .onThisRelease();
   }
 
   /** A client of each release holds a lock, and its rival waits, while the servers are replaced. */

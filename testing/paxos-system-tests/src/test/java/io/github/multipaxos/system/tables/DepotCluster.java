@@ -13,7 +13,6 @@ import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.Wait;
 import io.github.multipaxos.transport.netty.Loopback;
-import java.io.File;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -177,6 +176,7 @@ final class DepotCluster implements AutoCloseable {
 
   final List<Member> members;
   private final Path directory;
+  private String earlierClassPath;
   private PaxosClient<Request, Result, Object> client;
 
   DepotCluster(Path directory) {
@@ -195,16 +195,11 @@ final class DepotCluster implements AutoCloseable {
   /**
    * Returns a JVM with the classes of the tests, and the library of this or the earlier release.
    */
-  static Jvm jvm(boolean isEarlier) {
-    Jvm jvm = Jvm.small(96);
-    return isEarlier
-        ? jvm.add(
-            "-cp", EarlierRelease.jar("kv-server") + File.pathSeparator + locationOf(Depot.class))
-        : jvm;
-  }
-
-  private static Path locationOf(Class<?> type) {
-    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+  Jvm jvm(boolean isEarlier) throws IOException {
+    if (isEarlier && earlierClassPath == null) {
+      earlierClassPath = EarlierRelease.compile(directory, Depot.class, Till.class);
+    }
+    return isEarlier ? Jvm.small(96).add("-cp", earlierClassPath) : Jvm.small(96);
   }
 
   private Child run(String name, Jvm jvm) throws IOException {

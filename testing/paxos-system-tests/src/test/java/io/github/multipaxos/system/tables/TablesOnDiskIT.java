@@ -182,7 +182,8 @@ class TablesOnDiskIT {
     Path replaced = cluster.member(1).data;
     Volumes.retire(replaced, StoredReplica.in(replaced, /* isInUse= */ false).identity());
     cluster.outputOf(
-        DepotCluster.jvm(/* isEarlier= */ false)
+        cluster
+            .jvm(/* isEarlier= */ false)
             .main(PaxosCommand.class)
             .add(
                 "recover",

@@ -99,7 +99,7 @@ class TablesUpgradeIT {
     cluster.restart();
     await(() -> cluster.member(1).status().contains(level));
     for (String name : List.of("earlier", "current")) {
-      var jvm = DepotCluster.jvm(name.equals("earlier")).main(Till.Client.class);
+      var jvm = cluster.jvm(name.equals("earlier")).main(Till.Client.class);
       clients.add(jvm.add(name, cluster.servers()).start(directory.resolve(name + ".log")));
     }
     awaitProgress();

@@ -20,7 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Counts the payments of each client, and the receipts that a timer issues for them. It also runs
- * on the jar of the last release, so it may use no newer API.
+ * on the jar of the last release, so it may use only such newer API as {@code EarlierRelease}
+ * undoes.
  */
 final class Till extends TableMachine<Till.State, Till.Request, Object> {
 
