@@ -43,7 +43,7 @@ final class RocksStorage implements LogStorage, StorageFaults {
   public DurableLog newLog() throws ReflectiveOperationException {
     RecordStore store =
         type.getConstructor(Path.class, Consumer.class)
-            .newInstance(directory.resolve("records"), options());
+            .newInstance(directory.resolve("records"), (Consumer<Options>) RocksStorage::tune);
     InvocationHandler faulty =
         (_, method, arguments) -> {
           if (method.getName().equals("write")) {
@@ -60,9 +60,8 @@ final class RocksStorage implements LogStorage, StorageFaults {
         directory, (RecordStore) Proxy.newProxyInstance(type.getClassLoader(), types, faulty));
   }
 
-  private static Consumer<Options> options() {
-    return it ->
-        it.setManualWalFlush(true).setAllowFAllocate(false).setDisableAutoCompactions(true);
+  private static void tune(Options options) {
+    options.setManualWalFlush(true).setAllowFAllocate(false).setDisableAutoCompactions(true);
   }
 
   private void awaitDisk() throws IOException {
