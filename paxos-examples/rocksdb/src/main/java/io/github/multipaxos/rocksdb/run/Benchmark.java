@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "benchmark",
     description =
-        "Measures snapshots, restarts and the replacement of a member, with heaps of 256 MiB. Needs"
-            + " three times the largest size on disk.")
+        "Measures snapshots, restarts, the replacement of a member and an adoption, with heaps of"
+            + " 256 MiB. Needs four times the largest size on disk.")
 final class Benchmark implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   @Spec
@@ -74,8 +74,8 @@ final class Benchmark implements Callable<Integer> {
           spec.commandLine(),
           "--repeats and --increments must be at least 1, and --sizes not empty");
     }
-    // Two members, and tables that compaction has replaced but a snapshot still holds.
-    Main.requireSpace(directory, 3 * Math.min(Collections.max(sizes), 1L << 60) + (512 << 20));
+    // Two members, a backup, and tables that compaction has replaced but a snapshot still holds.
+    Main.requireSpace(directory, 4 * Math.min(Collections.max(sizes), 1L << 60) + (512 << 20));
     var setup = new MemberProcess.Setup(transferRate, hasSessions);
     Map<String, List<String>> rows = new LinkedHashMap<>();
     try {

@@ -1,5 +1,7 @@
 package io.github.multipaxos.rocksdb.run;
 
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -55,7 +57,9 @@ final class Measurement {
     for (int i = 0; i < repeats; i++) {
       starts();
     }
-    replace();
+    MemberProcess successor = replace();
+    successor.stop();
+    adopt(successor.database());
     Map<String, String> results = new LinkedHashMap<>();
     samples.forEach((name, all) -> results.put(name, summary(all)));
     return results;
@@ -125,7 +129,7 @@ final class Measurement {
     requireEqual("the state " + when, expected, member.read());
   }
 
-  private void replace() throws IOException, InterruptedException {
+  private MemberProcess replace() throws IOException, InterruptedException {
     String address = "127.0.0.1:" + Loopback.freePort();
     MemberProcess joiner = new MemberProcess(site, 2, address, setup);
     joiner.launch();
@@ -151,6 +155,16 @@ final class Measurement {
     joiner.ask(Request.REMOVE, member.id());
     requireEqual("the count after the removal", count, joiner.read().count());
     note("a member is replaced, s", (joinNanos + System.nanoTime() - removing) / SECOND);
+    member.kill();
+    return joiner;
+  }
+
+  /** Times what {@code paxos adopt} does, with a database that has been closed. */
+  private void adopt(Path database) throws IOException {
+    say("adopting");
+    long asked = System.nanoTime();
+    PaxosNode.adopt(database, Snapshot.NONE, 1, site.directory().resolve("adopted.backup"));
+    note("its database is adopted, s", (System.nanoTime() - asked) / SECOND);
   }
 
   private void stopLoad() throws IOException, InterruptedException {

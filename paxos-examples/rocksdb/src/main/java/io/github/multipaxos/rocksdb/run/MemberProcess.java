@@ -65,6 +65,10 @@ final class MemberProcess {
     return directory.resolve(MemberMain.STORE);
   }
 
+  Path database() {
+    return store().resolve("rocksdb");
+  }
+
   /** Launches the process, and waits until its node has started. */
   void launch() throws IOException, InterruptedException {
     launchAll(List.of(this));
@@ -157,7 +161,7 @@ final class MemberProcess {
 
   /** Returns the sizes of the store's tables. */
   Map<Path, Long> tables() throws IOException {
-    Map<Path, Long> sizes = sizesIn(store().resolve("rocksdb"));
+    Map<Path, Long> sizes = sizesIn(database());
     sizes.keySet().removeIf(file -> !file.toString().endsWith(".sst"));
     return sizes;
   }

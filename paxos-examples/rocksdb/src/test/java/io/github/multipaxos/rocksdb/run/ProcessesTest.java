@@ -89,7 +89,10 @@ class ProcessesTest {
     assertThat(exitCode).as("%s", output).isZero();
     assertThat(output.toString())
         .contains(
-            "| state, MiB | 4.", "| start after kill -9, ms |", "| a member is replaced, s |");
+            "| state, MiB | 4.",
+            "| start after kill -9, ms |",
+            "| a member is replaced, s |",
+            "| its database is adopted, s |");
     assertThat(directory).isEmptyDirectory();
   }
 
