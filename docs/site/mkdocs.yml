@@ -70,6 +70,8 @@ nav:
       - reference/metrics.md
       - reference/command.md
       - reference/status-port.md
+      - reference/calls.md
+      - reference/plain-json.md
       - reference/chart.md
       - reference/dump-and-export.md
       - reference/guarantees.md

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the values of one Java type to plain JSON and back, as {@code
- * docs/reference/status-port.md} describes it. Thread-safe.
+ * docs/reference/plain-json.md} describes it. Thread-safe.
  *
  * <p>JSON is given as a tree of maps with texts as keys, lists, texts, booleans, nulls and numbers.
  * A number stands for exactly what its {@code toString()} says.
