@@ -10,6 +10,9 @@ usage='usage: archive-classes.sh JAR ARCHIVE [ADDRESS], where the members listen
 jar=${1:?$usage}
 archive=${2:?$usage}
 address=${3:-'127.0.0.1:1700{}'}
+for program in java curl openssl; do
+  command -v $program > /dev/null || { echo "archive-classes.sh: $program is missing; install it" >&2; exit 1; }
+done
 work=$(mktemp -d)
 password=only-for-training
 pids=()

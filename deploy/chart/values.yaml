@@ -25,6 +25,11 @@ port: null
 # as long as its restore makes progress, and is not ready before the port for clients is open.
 awaitPort: auto
 
+# true: an application takes calls over HTTPS, on port 8082 of the service RELEASE-clients. Unless env has a PAXOS_SERVE_…
+# variable for a password, for TLS or for a trusted network, callers and remote clients then need the password clients, and
+# see the certificate of the pods. If the application opens no other port, also set awaitPort to false.
+calls: false
+
 # More arguments and variables. A variable is a text, or a valueFrom such as {secretKeyRef: {name: a, key: b}}.
 # If an application sets JDK_JAVA_OPTIONS, the chart no longer turns off the JVM's name cache, so the pods find a restarted
 # pod up to 30 seconds later. Add -Djava.security.properties=/etc/paxos/java.security, or use JAVA_TOOL_OPTIONS instead.

@@ -186,6 +186,23 @@ spec:
               key: clients
         {{- end }}
         {{- $env := .Values.env | default dict }}
+        {{- if .Values.calls }}
+        - name: PAXOS_SERVE_HTTP_LISTEN
+          value: 0.0.0.0:8082
+        {{- if not (regexMatch "PAXOS_(PASSWORD|SERVE_(PASSWORD|TLS|SSL|TRUSTED))" (keys $env | join " ")) }}
+        - name: PAXOS_SERVE_PASSWORD # with a password, no certificate of the members' authority opens the port
+          valueFrom:
+            secretKeyRef:
+              name: {{ include "multipaxos.passwords" . | quote }}
+              key: clients
+        - name: PAXOS_SERVE_TLS_CERT_FILE
+          value: /tls/tls.crt
+        - name: PAXOS_SERVE_TLS_KEY_FILE
+          value: /tls/tls.key
+        - name: PAXOS_SERVE_TLS_CA_CERT_FILE
+          value: {{ empty .Values.caSecret | ternary "/tls" "/authority" }}/ca.crt
+        {{- end }}
+        {{- end }}
         {{- if not (kindIs "map" $env.JDK_JAVA_OPTIONS) }}
         {{- $env = omit $env "JDK_JAVA_OPTIONS" }}
         - name: JDK_JAVA_OPTIONS # with its counters in a file in /tmp, the JVM would freeze whenever the volume stalls
@@ -202,6 +219,10 @@ spec:
       ports:
         - name: clients
           containerPort: {{ include "multipaxos.port" . }}
+        {{- if .Values.calls }}
+        - name: calls
+          containerPort: 8082
+        {{- end }}
         - name: members
           containerPort: 7001
         - name: status

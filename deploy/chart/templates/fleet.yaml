@@ -55,6 +55,11 @@ spec:
     - name: clients
       port: {{ include "multipaxos.port" . }}
       targetPort: clients
+    {{- if .Values.calls }}
+    - name: calls
+      port: 8082
+      targetPort: calls
+    {{- end }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -29,6 +29,8 @@ module io.github.multipaxos.operations {
   exports io.github.multipaxos.operations.text to
       io.github.multipaxos.cli;
 
+  provides io.github.multipaxos.client.port.HttpPort.Provider with
+      io.github.multipaxos.operations.CallPort.Opener;
   provides io.github.multipaxos.node.handle.StatusPort.Provider with
       io.github.multipaxos.operations.setup.StatusPorts;
 }

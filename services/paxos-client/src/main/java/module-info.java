@@ -28,4 +28,6 @@ module io.github.multipaxos.client {
       io.github.multipaxos.replica;
   exports io.github.multipaxos.client.tracing;
   exports io.github.multipaxos.request;
+
+  uses io.github.multipaxos.client.port.HttpPort.Provider;
 }

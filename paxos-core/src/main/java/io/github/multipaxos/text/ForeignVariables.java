@@ -41,7 +41,7 @@ final class ForeignVariables {
    */
   static boolean contains(String name, String value, boolean hasPrefix) {
     String variable = hasPrefix ? name : "PAXOS_" + name.replace('.', '_').toUpperCase(Locale.ROOT);
-    return variable.equals("PAXOS_ENDPOINT")
+    return variable.matches("PAXOS_(CALLS_)?ENDPOINT")
         || name.matches("PAXOS_LOCK_(TOKEN|NAME)")
         || (name.matches("PAXOS_(BOOTSTRAP|SERVERS)")
             && value.isBlank()) // unset, as Compose passes it on

@@ -1,5 +1,6 @@
 package io.github.multipaxos.text;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.multipaxos.text.parse.Placeholders;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A password: a text or variable, or the first line of a file. A byte order mark before it and line
- * breaks after it do not count; spaces do. Neither {@link #toString} nor an exception of this class
- * contains it. Immutable.
+ * breaks after it do not count, nor do spaces at the end of a file's line. Neither {@link
+ * #toString} nor an exception of this class contains it. Immutable.
  */
 public final class Secret {
 
@@ -54,7 +55,7 @@ public final class Secret {
       throw new IOException(
           "the password file" + name + " does not exist or cannot be reached; check its path");
     }
-    return of(TextFile.read(file).lines().findFirst().orElse(""));
+    return of(TextFile.read(file).lines().findFirst().orElse("").stripTrailing());
   }
 
   /**
@@ -114,13 +115,17 @@ public final class Secret {
 
   /**
    * Returns whether a client has sent this password in UTF-8, in a time that depends only on what
-   * it sent. A client that shares its source with the server may send all of that. An empty
-   * password never matches.
+   * it sent. Spaces at the end do not count, because HTTP drops them. A client that shares its
+   * source with the server may send all of that. An empty password never matches.
    */
   public boolean matches(byte[] sent) {
-    boolean isValue = MessageDigest.isEqual(sent, value.getBytes(UTF_8));
+    boolean isValue = MessageDigest.isEqual(stripped(sent), stripped(value.getBytes(UTF_8)));
     boolean isSource = MessageDigest.isEqual(sent, source.getBytes(UTF_8));
-    return sent.length > 0 && (isValue || isSource);
+    return stripped(sent).length > 0 && (isValue || isSource);
+  }
+
+  private static byte[] stripped(byte[] text) {
+    return new String(text, ISO_8859_1).stripTrailing().getBytes(ISO_8859_1);
   }
 
   @Override

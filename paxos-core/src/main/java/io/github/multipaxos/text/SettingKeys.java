@@ -43,9 +43,10 @@ final class SettingKeys {
 
           status.listen status.password status.password-file status.changes status.tls
           status.read-password status.read-password-file
-          status.rows status.calls
+          status.rows
 
-          serve.listen serve.addresses serve.password serve.password-file serve.certificates
+          serve.listen serve.http.listen serve.addresses
+          serve.password serve.password-file serve.certificates
           serve.trusted-network serve.tls.cert-file serve.tls.key-file serve.tls.ca-cert-file
           serve.tls.key-store serve.tls.key-store-password serve.tls.key-store-password-file
           serve.max-connections serve.max-request-bytes serve.max-requests-per-second
@@ -74,6 +75,8 @@ final class SettingKeys {
       Pattern.compile("sessions?max.*|max(ttl(millis)?|(result)?bytes|inflightcommands|sessions)");
 
   private static final Pattern ADDRESS = Pattern.compile("(status|serve)(port|bind|host)");
+
+  private static final Pattern CALLS = Pattern.compile("(status|serve)?(calls|http)(listen|port)?");
 
   /** A host reads dozens of keys for each of its groups. */
   private static final Map<String, String> BY_LETTERS = byLetters(ALL);
@@ -232,6 +235,9 @@ final class SettingKeys {
       return address.group(1) + ".listen";
     }
     String letters = Values.letters(name);
+    if (CALLS.matcher(letters).matches()) {
+      return "serve.http.listen";
+    }
     return keys.stream()
         .max(
             Comparator.comparing(

@@ -6,42 +6,85 @@ import io.github.multipaxos.operations.json.PlainJson;
 import io.github.multipaxos.operations.text.TerminalText;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.nio.file.Path;
 import java.util.Map;
-import picocli.CommandLine.Mixin;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** The options and the requests that the subcommands {@code requests} and {@code call} share. */
-final class CallPaths {
+final class CallPaths extends WebPort {
   static final String NEEDS =
       "The member answers, so this needs no class of the application. It needs the setting"
-          + " status.calls=true.";
+          + " serve.http.listen.";
 
   private static final String JSON = "application/json";
 
-  @Mixin private final Endpoint node = new Endpoint();
-  @Mixin private final GroupOption group = new GroupOption();
+  private static final String ADDRESS = "PAXOS_CALLS_ENDPOINT";
+  private static final String PASSWORD = "PAXOS_PASSWORD";
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "HOST:PORT",
+      defaultValue = "${env:" + ADDRESS + ":-127.0.0.1:8082}",
+      description =
+          "The port for calls of any member. Default: the environment variable "
+              + ADDRESS
+              + ", or 127.0.0.1:8082.")
+  private String address = "";
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description =
+          "A file whose first line is the password for clients. Default: the environment variable "
+              + PASSWORD
+              + ".")
+  private @Nullable Path passwordFile;
+
+  @Option(
+      names = "--group",
+      paramLabel = "NAME",
+      description = "If the port serves several groups, the group. Default: the first one.")
+  private @Nullable String group;
+
+  CallPaths() {
+    super(
+        new Kind(
+            "the port for calls", "serve.http.listen", ADDRESS, PASSWORD, /* namesHost= */ true));
+  }
+
+  @Override
+  Given given() {
+    return new Given(address, passwordFile);
+  }
+
+  private String path() {
+    return (group == null ? "" : "/groups/" + percentEncoded(group.strip())) + "/requests";
+  }
 
   /** Returns the list of requests, as a table or with {@code --json} as JSON. */
   String list() throws Failure, IOException, InterruptedException {
-    return list(group.prefix(node), node.isJson() ? JSON : "text/plain");
+    return list(isJson() ? JSON : "text/plain");
   }
 
-  private String list(String prefix, String type)
-      throws Failure, IOException, InterruptedException {
-    HttpResponse<String> answer = node.getEvenIfDenied(prefix + "/requests", type);
+  private String list(String type) throws Failure, IOException, InterruptedException {
+    HttpResponse<String> answer = getEvenIfDenied(path(), type);
     if (answer.statusCode() == 200) {
       return answer.body();
     }
     Map<?, ?> problem = problemOf(answer);
     if (problem.isEmpty()) {
-      Endpoint.requireAllowed(answer.statusCode(), TerminalText.line(answer.body().strip()));
+      requireAllowed(answer.statusCode(), TerminalText.line(answer.body().strip()));
       throw new Failure(
           Endpoint.UNREACHABLE,
           "what answers there takes no calls (HTTP status "
               + answer.statusCode()
-              + "); check --endpoint, and that the member runs a release with the setting status.calls");
+              + "); give --endpoint the address of serve.http.listen");
     }
     throw failure(answer, problem);
   }
@@ -49,12 +92,17 @@ final class CallPaths {
   /** Sends a request, and returns its result. */
   String call(String name, byte[] json, Map<String, String> headers)
       throws Failure, IOException, InterruptedException {
-    String prefix = group.prefix(node);
-    var _ = list(prefix, JSON); // A member that fails here has certainly done nothing.
-    Map<String, String> all = new HashMap<>(headers);
-    all.put("Content-Type", JSON);
-    String path = prefix + "/requests/" + percentEncoded(name);
-    HttpResponse<String> answer = node.call(path, all, json);
+    var _ = list(JSON); // A member that fails here has certainly done nothing.
+    HttpRequest.Builder request =
+        request(path() + "/" + percentEncoded(name))
+            .header("Content-Type", JSON)
+            .POST(BodyPublishers.ofByteArray(json));
+    headers.forEach(request::header);
+    HttpResponse<String> answer =
+        new PendingAnswer<>(
+                client().sendAsync(request.build(), BodyHandlers.ofString()),
+                "repeat a command only with the same --key")
+            .await(() -> getEvenIfDenied(path(), JSON));
     if (answer.statusCode() == 200) {
       return answer.body();
     }
@@ -88,14 +136,14 @@ final class CallPaths {
 
   private Failure failure(HttpResponse<String> answer, Map<?, ?> problem) throws Failure {
     String text =
-        node.isJson()
+        isJson()
             ? answer.body().strip()
             : TerminalText.line(problem.get("code") + ": " + problem.get("detail"));
-    Endpoint.requireAllowed(answer.statusCode(), text);
+    requireAllowed(answer.statusCode(), text);
     if (Boolean.TRUE.equals(problem.get("mayBeApplied"))) {
       return new Failure(Endpoint.UNKNOWN, text);
     }
-    boolean isMalformed = "INVALID".equals(problem.get("code"));
+    boolean isMalformed = "INVALID".equals(problem.get("code")) || answer.statusCode() == 404;
     return new Failure(isMalformed ? FileCommands.USAGE : Endpoint.REJECTED, text);
   }
 }

@@ -74,7 +74,7 @@ final class CertificateOptions {
   }
 
   /** A key store comes first, because the environment may name the files of a node. */
-  SSLContext context() throws Failure, IOException {
+  SSLContext context(boolean checksHost) throws Failure, IOException {
     Map<String, @Nullable String> flags = new HashMap<>();
     flags.put("--tls-cert-file", store == null ? certificate : null);
     flags.put("--tls-key-file", store == null ? key : null);
@@ -89,7 +89,7 @@ final class CertificateOptions {
       if (!password.isEmpty() && storePasswordFile == null) {
         settings = settings.with(Map.of(STORE_PASSWORD, password), "paxos");
       }
-      return ClientContexts.from(settings).orElseThrow();
+      return ClientContexts.from(settings, checksHost).orElseThrow();
     } catch (IllegalArgumentException e) {
       throw new Failure(FileCommands.USAGE, String.valueOf(e.getMessage()));
     }

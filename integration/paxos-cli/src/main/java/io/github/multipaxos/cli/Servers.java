@@ -119,7 +119,7 @@ final class Servers {
       client.group(group.strip());
     }
     if (tls.isEncrypted()) {
-      client.tls(tls.context());
+      client.tls(tls.context(/* checksHost= */ false)); // The client compares the names itself.
     }
     if (isTrustedNetwork) {
       client.onTrustedNetwork();

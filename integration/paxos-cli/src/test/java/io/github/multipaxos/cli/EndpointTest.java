@@ -82,13 +82,13 @@ class EndpointTest {
   @ParameterizedTest
   @CsvSource({
     "'ten-chars!  ', 'ten-chars!  ', 0",
-    "'ten-chars!  ', 'ten-chars!', 77",
-    "'ten-chars!  ', 'ten-chars!   ', 77",
+    "'ten-chars!  ', 'ten-chars!', 0",
+    "'ten-chars!  ', 'ten-chars!   ', 0",
+    "'ten-chars!  ', ' ten-chars!', 77",
     "'elevenchars\n', 'elevenchars', 0",
     "'twelve-chars', 'twelve-chars  ', 0"
   })
-  void spacesAndLineBreaksCountTowardsAPassword(String own, String sent, int code)
-      throws Exception {
+  void spacesAtTheEndAreNoPartOfAPassword(String own, String sent, int code) throws Exception {
     OperationsOptions options =
         new OperationsOptions(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.of(own));

@@ -1,11 +1,9 @@
 package io.github.multipaxos.operations;
 
 import io.github.multipaxos.text.Secret;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +11,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import org.jspecify.annotations.Nullable;
 
 /** Decides which requests may see the status of the node, and which may do more. */
 final class AccessControl {
@@ -72,15 +69,17 @@ final class AccessControl {
     } else if (exchange.session().isPresent()) {
       return isOfCluster(exchange.session().get());
     }
+    return namesLoopback(exchange);
+  }
+
+  /** Returns whether a request names this machine, and not a website that points to it. */
+  static boolean namesLoopback(Exchange exchange) {
     String host = exchange.header("Host");
     return host == null || LOCAL_HOST.matcher(host).matches();
   }
 
   private static boolean hasSent(Optional<Secret> password, Exchange exchange) {
-    String sent = secret(exchange.header("Authorization"));
-    return sent != null
-        && password.isPresent()
-        && password.get().matches(sent.getBytes(StandardCharsets.ISO_8859_1));
+    return password.isPresent() && password.get().matches(Login.of(exchange).password);
   }
 
   /** Returns what a request lacks that is not allowed. */
@@ -89,7 +88,7 @@ final class AccessControl {
       return "the read password only shows the status and the rows; ask an operator to do this";
     }
     if (password.isPresent()) {
-      return secret(exchange.header("Authorization")) == null
+      return Login.of(exchange).password.length == 0
           ? "the password is required"
           : "the password is wrong";
     }
@@ -121,31 +120,6 @@ final class AccessControl {
                       it -> it.get(0).equals(URI) && it.get(1).toString().startsWith(prefix)));
     } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
       return false;
-    }
-  }
-
-  /**
-   * Returns the password or token in an {@code Authorization} header, one character for each byte;
-   * null if it has none.
-   */
-  private static @Nullable String secret(@Nullable String header) {
-    if (header == null) {
-      return null;
-    }
-    String[] parts = header.split(" ", 2);
-    if (parts.length == 2 && parts[0].equalsIgnoreCase("Bearer")) {
-      return parts[1];
-    }
-    return parts.length == 2 && parts[0].equalsIgnoreCase("Basic") ? basic(parts[1]) : null;
-  }
-
-  private static @Nullable String basic(String encoded) {
-    try {
-      String user = new String(Base64.getDecoder().decode(encoded), StandardCharsets.ISO_8859_1);
-      int colon = user.indexOf(':');
-      return colon < 0 ? null : user.substring(colon + 1);
-    } catch (IllegalArgumentException e) {
-      return null;
     }
   }
 }

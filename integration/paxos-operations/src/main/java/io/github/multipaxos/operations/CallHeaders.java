@@ -73,6 +73,9 @@ final class CallHeaders {
     } else if (header.startsWith("\"") || header.startsWith("%\"")) {
       throw new IllegalArgumentException(
           KEY + " begins with a quote, but is not one quoted text; send the key without quotes");
+    } else if (header.contains(",")) { // Node.js and proxies join two headers so.
+      throw new IllegalArgumentException(
+          KEY + " has a comma, so it may be two keys; send one, in quotes if it has a comma");
     }
     return Exchange.utf8(
         bytes, KEY + " is not UTF-8; send it in UTF-8, or percent-encode it as in %\"caf%c3%a9\"");

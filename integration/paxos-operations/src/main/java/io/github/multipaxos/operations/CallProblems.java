@@ -11,9 +11,6 @@ final class CallProblems {
 
   static final String TYPE = "application/problem+json";
 
-  static final Problem STARTING =
-      Problem.later("STARTING", "This member is still starting. Retry, or use another one.", 1);
-
   static final Problem OVERLOADED =
       Problem.later("OVERLOADED", "This member has too many calls in progress. Retry.", 1);
 

@@ -3,9 +3,13 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.port.Budget;
 import io.github.multipaxos.client.port.CallSource;
 import io.github.multipaxos.client.port.CallSource.Headers;
 import io.github.multipaxos.client.port.CallSource.RequestType;
+import io.github.multipaxos.client.port.HttpPort.Callers;
+import io.github.multipaxos.client.port.HttpPort.Group;
 import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.json.PlainJson;
@@ -13,9 +17,10 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Answers the paths below {@code /requests}, which call the application (rule SV14). No thread of
@@ -23,9 +28,10 @@ import org.slf4j.Logger;
  */
 final class CallRoutes {
 
-  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.operations.calls");
-  private static final String LIST = "/requests";
-  private static final Pattern PATHS = Pattern.compile("(?s)(/groups/[^/]+)?/requests(/.*)?");
+  static final String LOGGER = "io.github.multipaxos.operations.calls";
+
+  /** The prefix of a group, its name, and the name of a request. */
+  private static final Pattern PATHS = Pattern.compile("(?s)(/groups/([^/]+)|)/requests(?:/(.*))?");
 
   /** JSON with any parameters (RFC 9110), of which only the charset has a meaning. */
   private static final Pattern JSON =
@@ -34,7 +40,7 @@ final class CallRoutes {
               + "|(?!charset=)[^\\s;,=\"]++=(?:[^\\s;,\"]++|\"[^\"]*+\"))?)*+");
 
   /** Ends a request that goes no further. */
-  static final class Refusal extends RuntimeException {
+  private static final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient Problem problem;
@@ -45,22 +51,15 @@ final class CallRoutes {
     }
   }
 
-  private final AccessControl access;
+  private final Callers callers;
   private final CallThreads threads;
-  private final CallLog log = new CallLog(LOG::info, System::nanoTime);
-  private volatile boolean isOn;
+  private final Budget answers;
+  private final CallLog log = new CallLog(AsyncLogger.of(LOGGER)::info, System::nanoTime);
 
-  CallRoutes(AccessControl access, CallThreads threads) {
-    this.access = access;
+  CallRoutes(Callers callers, CallThreads threads, Budget answers) {
+    this.callers = callers;
     this.threads = threads;
-  }
-
-  void switchOn() {
-    isOn = true;
-  }
-
-  boolean isOn() {
-    return isOn;
+    this.answers = answers;
   }
 
   /** Returns whether the whole path of a request is one of these, in whichever group. */
@@ -69,24 +68,30 @@ final class CallRoutes {
   }
 
   /** Begins to carry out a request, and answers it later. */
-  void handle(Exchange exchange, Routes root) {
+  void handle(Exchange exchange) {
     exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
     Problem problem;
     try {
-      Target target = Target.of(root, exchange.path());
-      String name = target.path().substring(Math.min(target.path().length(), LIST.length() + 1));
+      Matcher path = PATHS.matcher(exchange.path());
+      if (!path.matches()) {
+        throw new Refusal(
+            CallProblems.invalid(
+                404,
+                "there is no such path; send a call to /requests/NAME, and all else to the status"
+                    + " port"));
+      }
+      String group = Objects.requireNonNullElse(path.group(2), "");
+      String name = Objects.requireNonNullElse(path.group(3), "");
       if (name.isEmpty()) {
         checkReader(exchange);
-        Collection<RequestType> types = sourceOf(root, target).requests().values();
+        Collection<RequestType> types = groupOf(group).calls().requests().values();
         exchange.send(exchange.wantsText() ? RequestList.text(types) : RequestList.json(types));
       } else if (name.equals(OpenApiDocument.NAME)) {
         checkReader(exchange);
-        String path = exchange.path();
-        String prefix = path.substring(0, path.length() - target.path().length());
-        exchange.send(OpenApiDocument.of(sourceOf(root, target), prefix));
+        exchange.send(OpenApiDocument.of(groupOf(group).calls(), path.group(1)));
       } else {
-        checkCaller(exchange);
-        call(exchange, sourceOf(root, target), name);
+        String principal = checkCaller(exchange);
+        call(exchange, principal, groupOf(group), name);
       }
       return;
     } catch (Refusal e) {
@@ -101,9 +106,9 @@ final class CallRoutes {
   private void checkReader(Exchange exchange) {
     if (exchange.isFromAnotherSite()) {
       throw new Refusal(CallProblems.denied(403, "another site cannot ask for the requests"));
-    } else if (!access.mayRead(exchange)) {
-      throw unauthorized(exchange);
-    } else if (!exchange.method().equals("GET") && !exchange.method().equals("HEAD")) {
+    }
+    var _ = principalOf(exchange);
+    if (!exchange.method().equals("GET") && !exchange.method().equals("HEAD")) {
       exchange.setHeader("Allow", "GET, HEAD");
       throw new Refusal(
           CallProblems.invalid(405, "use GET here, and POST /requests/NAME for a call"));
@@ -113,15 +118,15 @@ final class CallRoutes {
   /**
    * A page of another site could have a browser send a call, with the password that the browser
    * knows. So all that a browser sends is refused, and so is each type of content that a page can
-   * send without asking first.
+   * send without asking first. Returns the principal.
    */
-  private void checkCaller(Exchange exchange) {
+  private String checkCaller(Exchange exchange) {
     if (exchange.header("Origin") != null || exchange.header("Sec-Fetch-Site") != null) {
       throw new Refusal(
           CallProblems.denied(403, "browsers cannot make calls; use a program, or 'paxos call'"));
-    } else if (!access.isAllowed(exchange)) {
-      throw unauthorized(exchange);
-    } else if (!exchange.method().equals("POST")) {
+    }
+    String principal = principalOf(exchange);
+    if (!exchange.method().equals("POST")) {
       exchange.setHeader("Allow", "POST");
       throw new Refusal(CallProblems.invalid(405, "use POST for a call, also for a query"));
     }
@@ -142,40 +147,34 @@ final class CallRoutes {
               "a call has no parameters; send the request as JSON, and a key in the header "
                   + CallHeaders.KEY));
     }
+    return principal;
   }
 
-  private Refusal unauthorized(Exchange exchange) {
-    int status = access.refusalStatus(exchange);
-    if (status == 401) {
-      exchange.setHeader("WWW-Authenticate", "Basic realm=\"paxos\"");
-    }
-    return new Refusal(CallProblems.denied(status, access.requirement(exchange)));
-  }
-
-  /** A member that starts may yet get the group or the setting, so its caller should try again. */
-  private CallSource sourceOf(Routes root, Target target) {
-    boolean isStarting = root.isStarting(); // first, because the start may end at any time
-    try {
-      if (!isOn) {
-        throw new Refusal(
-            CallProblems.denied(
-                403,
-                "this member takes no calls over HTTP; start it with the setting status.calls=true,"
-                    + " or call allowCalls() on an OperationsServer that your code starts"));
+  private String principalOf(Exchange exchange) {
+    String lack =
+        "without a password, this port is served only under the name localhost; set serve.password";
+    if (!callers.isUnprotected() || AccessControl.namesLoopback(exchange)) {
+      Login login = Login.of(exchange);
+      try {
+        return callers.principal(login.user, login.password, exchange.certificate());
+      } catch (RefusedException e) {
+        lack = String.valueOf(e.getMessage());
       }
-      return target.routes().orElseThrow(() -> new Refusal(noGroup(target))).calls();
-    } catch (Refusal e) {
-      throw isStarting ? new Refusal(CallProblems.STARTING) : e;
+    }
+    exchange.setHeader("WWW-Authenticate", "Basic realm=\"paxos\"");
+    throw new Refusal(CallProblems.denied(401, lack));
+  }
+
+  private Group groupOf(String name) {
+    try {
+      return callers.group(name);
+    } catch (RefusedException e) {
+      throw new Refusal(Problem.refused(404, e.code(), String.valueOf(e.getMessage())));
     }
   }
 
-  /** A group that this host knows but does not run, as during its stop, may run elsewhere. */
-  private static Problem noGroup(Target target) {
-    int status = target.problem().equals(GroupsReport.UNSTARTED) ? 503 : 404;
-    return Problem.refused(status, "NO_GROUP", target.problem());
-  }
-
-  private void call(Exchange exchange, CallSource source, String name) {
+  private void call(Exchange exchange, String principal, Group group, String name) {
+    CallSource source = group.calls();
     RequestType type = source.requests().get(name);
     if (type == null) {
       throw new Refusal(
@@ -191,17 +190,22 @@ final class CallRoutes {
       fail(exchange, source, type, CallProblems.invalid(400, String.valueOf(e.getMessage())));
       return;
     }
-    if (type.isCommand() && threads.answers.used() > threads.answers.limit() / 4 * 3) {
+    if (type.isCommand() && answers.used() > answers.limit() / 4 * 3) {
       throw new Refusal(CallProblems.OVERLOADED); // Its result might find no room.
     } else if (type.isCommand() && !threads.beginCommand(exchange)) {
       throw new Refusal(CallProblems.CLOSED);
     }
+    AtomicBoolean isLarge = new AtomicBoolean();
     var _ =
         type.call(
                 request,
                 headers,
-                bytes -> reserve(exchange, type, bytes),
-                threads.workers,
+                typed -> group.authorize(principal, typed),
+                bytes -> {
+                  isLarge.set(bytes > Exchange.SMALL_BYTES);
+                  reserve(exchange, type, bytes);
+                },
+                task -> (isLarge.get() ? threads.workers : exchange.loop()).execute(task),
                 PlainJson::write)
             .thenAccept(
                 json -> {

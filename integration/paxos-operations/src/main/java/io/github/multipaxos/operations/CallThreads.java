@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.client.port.Budget;
 import io.github.multipaxos.client.port.Problem;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -10,8 +10,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Admits the calls of a port, and begins them on threads of their own, so that no probe waits
- * behind one (rule SV14). A call keeps its place until it is answered, but no thread. Thread-safe.
+ * Admits the calls of a port, and has threads for the large ones (rule SV14). A call keeps its
+ * place until it is answered, but no thread. Thread-safe.
  */
 final class CallThreads implements AutoCloseable {
 
@@ -23,6 +23,9 @@ final class CallThreads implements AutoCloseable {
 
   private static final int THREADS = 4;
 
+  /** For so long, a port that closes waits for the calls in progress. */
+  private static final Duration DRAIN = Duration.ofSeconds(1);
+
   final ThreadPoolExecutor workers =
       new ThreadPoolExecutor(
           THREADS,
@@ -30,13 +33,7 @@ final class CallThreads implements AutoCloseable {
           10,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
-          task -> RequestThreads.daemon(task, "paxos-operations-calls"));
-
-  /** The large results and rows that wait for their clients. */
-  final Budget answers = new Budget(Runtime.getRuntime().maxMemory() / 4);
-
-  /** A read can be repeated, so reads leave a half to the results of commands. */
-  final Budget readAnswers = answers.half(0);
+          task -> RequestThreads.daemon(task, "paxos-calls"));
 
   // The rest is guarded by this.
 
@@ -50,7 +47,10 @@ final class CallThreads implements AutoCloseable {
     workers.allowCoreThreadTimeOut(true);
   }
 
-  /** Has a task answer a call, or refuses the call at once. Never blocks. */
+  /**
+   * Has a task answer a request, or refuses the request at once. A small call begins on this
+   * thread, because waking another would take longer.
+   */
   void execute(Exchange exchange, Runnable task) {
     int places = 1 + exchange.content().length / BYTES_PER_PLACE;
     Problem refusal;
@@ -65,18 +65,23 @@ final class CallThreads implements AutoCloseable {
     }
     if (refusal != null) {
       CallProblems.send(exchange, refusal);
-      return;
-    }
-    try {
-      workers.execute(task);
-    } catch (RejectedExecutionException e) {
-      CallProblems.send(exchange, CallProblems.CLOSED);
+    } else if (places == 1 && exchange.method().equals("POST")) {
+      task.run();
+    } else {
+      try {
+        workers.execute(task);
+      } catch (RejectedExecutionException e) {
+        CallProblems.send(exchange, CallProblems.CLOSED);
+      }
     }
   }
 
   private synchronized void release(Exchange exchange, int places) {
     open.remove(exchange);
     taken -= places;
+    if (isClosed) {
+      notifyAll();
+    }
   }
 
   /** Returns whether a command may still be sent. If not, its caller is told that it was not. */
@@ -90,6 +95,7 @@ final class CallThreads implements AutoCloseable {
     Map<Exchange, Boolean> left;
     synchronized (this) {
       isClosed = true;
+      drain();
       left = Map.copyOf(open);
     }
     left.forEach(
@@ -97,5 +103,17 @@ final class CallThreads implements AutoCloseable {
             CallProblems.send(
                 exchange, mayBeSent ? CallProblems.INTERRUPTED : CallProblems.CLOSED));
     workers.shutdown(); // An interrupt could reach the application's code, or its files.
+  }
+
+  /** Lets the commands that were sent end, so that an orderly stop leaves no outcome unknown. */
+  private synchronized void drain() {
+    long end = System.nanoTime() + DRAIN.toNanos();
+    try {
+      while (open.containsValue(true) && end - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

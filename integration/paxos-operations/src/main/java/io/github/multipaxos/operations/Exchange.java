@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.CharacterCodingException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -31,7 +32,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +49,8 @@ final class Exchange {
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
           + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-  /** An answer up to this size is bounded by the number of connections, and needs no budget. */
-  private static final int SMALL_BYTES = 16 << 10;
+  /** Requests and answers up to this size are bounded by the number of connections alone. */
+  static final int SMALL_BYTES = 16 << 10;
 
   private final HttpConnection connection;
   private final HttpRequest request;
@@ -62,12 +65,13 @@ final class Exchange {
   Exchange(
       HttpConnection connection,
       HttpRequest request,
+      URI uri,
       byte[] content,
       Optional<SSLSession> session,
       boolean isLast) {
     this.connection = connection;
     this.request = request;
-    this.uri = URI.create(request.uri());
+    this.uri = uri;
     this.content = content;
     this.session = session;
     if (isLast || !request.protocolVersion().isKeepAliveDefault()) {
@@ -114,6 +118,11 @@ final class Exchange {
     return connection.channel().localAddress() instanceof InetSocketAddress address
         ? address.getAddress()
         : InetAddress.getLoopbackAddress();
+  }
+
+  /** Returns the thread that serves the connection, and all others of its port. */
+  Executor loop() {
+    return connection.channel().eventLoop();
   }
 
   /** Returns whether the connection has closed. Called by any thread. */
@@ -166,8 +175,8 @@ final class Exchange {
    */
   synchronized boolean reserve(long bytes, boolean isOfCommand) {
     release();
-    Budget reads = connection.calls().readAnswers;
-    Budget budget = isOfCommand ? connection.calls().answers : reads;
+    Budget reads = connection.port().readAnswers;
+    Budget budget = isOfCommand ? connection.port().answers : reads;
     long amount = Math.min(bytes, reads.limit()); // so that any one answer fits
     if (bytes > SMALL_BYTES && !hasEnded.get()) {
       if (!budget.take(amount)) {
@@ -190,6 +199,15 @@ final class Exchange {
   /** Returns the session of TLS; empty if the connection is not encrypted. */
   Optional<SSLSession> session() {
     return session;
+  }
+
+  /** Returns the client's certificate, which TLS has verified; null if it has shown none. */
+  @Nullable X509Certificate certificate() {
+    try {
+      return session.isEmpty() ? null : (X509Certificate) session.get().getPeerCertificates()[0];
+    } catch (SSLPeerUnverifiedException e) {
+      return null;
+    }
   }
 
   /** Returns whether a program asks for JSON instead of text. */
@@ -260,14 +278,15 @@ final class Exchange {
   }
 
   private synchronized HttpHeaders headers(String type, long length) {
-    return answerHeaders
-        .copy()
+    HttpHeaders headers = answerHeaders.copy();
+    if (!connection.takesCalls()) {
+      headers.set("Content-Security-Policy", CONTENT_POLICY).set("Referrer-Policy", "no-referrer");
+    }
+    return headers
         .set("Date", DateFormatter.format(Date.from(Instant.now())))
         .set("Content-Type", type)
         .set("Content-Length", length)
-        .set("Content-Security-Policy", CONTENT_POLICY)
         .set("X-Content-Type-Options", "nosniff")
-        .set("Referrer-Policy", "no-referrer")
         .set("Cache-Control", "no-store");
   }
 }

@@ -3,8 +3,6 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.client.port.CallSource;
-import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.client.port.RowSource;
 import io.github.multipaxos.operations.text.MembershipWords;
 import io.github.multipaxos.operations.text.TerminalText;
@@ -221,22 +219,6 @@ final class HostRoutes implements Routes {
                     ? new StartingRoutes.TooEarly()
                     : new IllegalStateException(withoutMain("/tables").getMessage()))
         .rows();
-  }
-
-  @Override
-  public CallSource calls() {
-    return main()
-        .orElseThrow(
-            () ->
-                new CallRoutes.Refusal(
-                    Problem.refused(
-                        404, "NO_GROUP", String.valueOf(withoutMain("/requests").getMessage()))))
-        .calls();
-  }
-
-  @Override
-  public boolean isStarting() {
-    return host.isHeld() || !host.starts().isEmpty();
   }
 
   /** Returns the main group if there is no other, for an answer that must hold for all data. */

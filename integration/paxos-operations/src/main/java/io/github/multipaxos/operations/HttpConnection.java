@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -28,7 +29,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -46,52 +46,35 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private static final int MAX_PIPELINED = 16;
 
-  /** So much of a call that is too large is read, because most clients read no answer before. */
-  private static final int MAX_DISCARDED = 16 << 20;
-
   /** For so long after its opening, a connection with TLS stays open after a call. */
   private static final long ENCRYPTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   // The refusals quote nothing, because a request may hold a password.
-  private static final String MALFORMED =
-      "the request is malformed; send HTTP/1.1, and percent-encode the URL\n";
-  private static final String TWO_SLASHES =
-      "the path begins with two slashes; remove the slash at the end of the base URL\n";
-  private static final String TOO_LARGE =
-      "the request is larger than 128 KiB, or has more than 200 headers\n";
-
-  /** Where a connection waits between two requests, within one, and within an answer. */
-  record Waiting(WaitingClients idle, WaitingClients slow, WaitingClients reading) {}
+  private static final Problem MALFORMED =
+      CallProblems.invalid(
+          400, "the request is malformed; send HTTP/1.1, and percent-encode the URL");
+  private static final Problem TWO_SLASHES =
+      CallProblems.invalid(
+          400, "the path begins with two slashes; remove the slash at the end of the base URL");
 
   private final Channel channel;
-  private final Waiting others;
-  private final Waiting callers;
-  private final Executor threads;
-  private final CallThreads calls;
+  private final HttpListener port;
   private final Consumer<Exchange> handler;
   private final long openedNanos = System.nanoTime();
   private final Queue<Runnable> unanswered = new ArrayDeque<>(); // the first is being answered
   private ByteArrayOutputStream content = new ByteArrayOutputStream();
   private @Nullable WaitingClients waitingIn;
   private @Nullable HttpRequest head;
+  private URI uri = URI.create("/");
   private int headBytes;
   private int received;
   private boolean isEnding;
-  private boolean isCall; // whether the latest request is a call
-  private boolean isDiscarding;
+  private boolean isRefused;
+  private boolean hasEndedInput;
 
-  HttpConnection(
-      Channel channel,
-      Waiting others,
-      Waiting callers,
-      Executor threads,
-      CallThreads calls,
-      Consumer<Exchange> handler) {
+  HttpConnection(Channel channel, HttpListener port, Consumer<Exchange> handler) {
     this.channel = channel;
-    this.others = others;
-    this.callers = callers;
-    this.threads = threads;
-    this.calls = calls;
+    this.port = port;
     this.handler = handler;
   }
 
@@ -99,11 +82,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   void install() {
     channel.pipeline().addFirst(new Arrivals());
     channel.pipeline().addLast(new RequestDecoder(), new HttpResponseEncoder(), this);
-    waitIn(others.idle());
+    waitIn(port.idle);
   }
 
-  private Waiting waiting() {
-    return isCall ? callers : others;
+  private WaitingClients placeOfRequest() {
+    return received > Exchange.SMALL_BYTES ? port.large : port.slow;
   }
 
   /** Moves the connection to a place, or to none. If it is there already, it keeps its deadline. */
@@ -130,14 +113,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       ByteBuf bytes = (ByteBuf) message;
+      if (isRefused) {
+        bytes.release();
+        return;
+      }
       received += bytes.readableBytes();
-      if (received > (isDiscarding ? MAX_DISCARDED : MAX_RECEIVED)) {
+      if (received > MAX_RECEIVED) {
         bytes.release();
         abort(channel);
         return;
       }
       if (unanswered.isEmpty()) {
-        waitIn(waiting().slow());
+        waitIn(placeOfRequest());
       }
       context.fireChannelRead(bytes);
     }
@@ -160,14 +147,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     if (isEnding || !channel.isOpen()) {
       return;
     }
-    if (part instanceof HttpRequest request) {
-      isCall = isCall(request);
-      if (unanswered.isEmpty()) {
-        waitIn(waiting().slow());
-      }
-    }
     if (part.decoderResult().isFailure()) {
-      refuse(part.decoderResult().cause() instanceof TooLongFrameException ? TOO_LARGE : MALFORMED);
+      boolean isTooLarge = part.decoderResult().cause() instanceof TooLongFrameException;
+      refuse(isTooLarge ? CallProblems.TOO_LARGE : MALFORMED);
     } else if (part instanceof HttpRequest request) {
       begin(request);
     } else if (head != null) {
@@ -184,14 +166,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     } else if (!isUnderstood(request)) {
       refuse(MALFORMED);
     } else if (HttpUtil.getContentLength(request, 0L) > RequestDecoder.MAX_BYTES - headBytes) {
-      isDiscarding =
-          isCall
-              && unanswered.isEmpty()
-              && !HttpUtil.is100ContinueExpected(request)
-              && HttpUtil.getContentLength(request, 0L) < MAX_DISCARDED - MAX_RECEIVED;
-      if (!isDiscarding) {
-        refuse(TOO_LARGE);
-      }
+      refuse(CallProblems.TOO_LARGE);
     } else if (HttpUtil.is100ContinueExpected(request) && unanswered.isEmpty()) {
       var _ =
           channel.writeAndFlush(
@@ -199,35 +174,23 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  private static boolean isCall(HttpRequest request) {
-    String target = request.uri().startsWith("//") ? request.uri().substring(1) : request.uri();
-    try {
-      return CallRoutes.serves(new URI(target).getPath());
-    } catch (URISyntaxException e) {
-      return CallRoutes.serves(target);
-    }
-  }
-
-  private static boolean isUnderstood(HttpRequest request) {
+  /** Returns whether the request is one that this class knows, and parses its target. */
+  private boolean isUnderstood(HttpRequest request) {
     List<String> encodings = request.headers().getAll("Transfer-Encoding");
     try {
+      uri = new URI(request.uri());
       return request.protocolVersion().text().startsWith("HTTP/1.")
           && encodings.stream().allMatch("chunked"::equalsIgnoreCase)
-          && !new URI(request.uri()).isOpaque();
+          && !uri.isOpaque();
     } catch (URISyntaxException e) {
       return false;
     }
   }
 
   private void add(HttpRequest request, HttpContent part) {
-    if (!isDiscarding) {
-      content.writeBytes(ByteBufUtil.getBytes(part.content()));
-    }
-    if (isDiscarding || headBytes + content.size() > RequestDecoder.MAX_BYTES) {
-      isDiscarding = isCall && unanswered.isEmpty() && !(part instanceof LastHttpContent);
-      if (!isDiscarding) {
-        refuse(TOO_LARGE);
-      }
+    content.writeBytes(ByteBufUtil.getBytes(part.content()));
+    if (headBytes + content.size() > RequestDecoder.MAX_BYTES) {
+      refuse(CallProblems.TOO_LARGE);
     } else if (part instanceof LastHttpContent) {
       Optional<SSLSession> session =
           Optional.ofNullable(channel.pipeline().get(SslHandler.class))
@@ -237,37 +200,34 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
               || (session.isPresent() && !staysEncrypted())
               || HttpUtil.isTransferEncodingChunked(request) // a proxy may see another end
               || unanswered.size() >= MAX_PIPELINED;
-      Exchange exchange = new Exchange(this, request, content.toByteArray(), session, isEnding);
+      Exchange exchange =
+          new Exchange(this, request, uri, content.toByteArray(), session, isEnding);
       head = null;
       content = new ByteArrayOutputStream();
-      enqueue(
-          isCall
-              ? () -> calls.execute(exchange, () -> handle(exchange))
-              : () -> dispatch(exchange));
+      enqueue(takesCalls() ? () -> handle(exchange) : () -> dispatch(exchange));
     }
   }
 
   /**
    * A connection with TLS ends, so that the next request meets the present authorities. Calls get a
-   * short respite: a handshake for each would cost more than the call, and would crowd out probes.
+   * short respite: a handshake for each would cost more than the call.
    */
   private boolean staysEncrypted() {
-    return isCall && System.nanoTime() - openedNanos < ENCRYPTED_NANOS;
+    return takesCalls() && System.nanoTime() - openedNanos < ENCRYPTED_NANOS;
   }
 
-  private void refuse(String sentence) {
+  boolean takesCalls() {
+    return port.kind == HttpListener.Kind.CALLS;
+  }
+
+  private void refuse(Problem problem) {
     isEnding = true;
+    isRefused = true;
+    content = new ByteArrayOutputStream();
     HttpRequest any = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
-    Exchange exchange = new Exchange(this, any, new byte[0], Optional.empty(), true);
-    if (isCall) {
-      Problem problem =
-          sentence.equals(TOO_LARGE)
-              ? CallProblems.TOO_LARGE
-              : CallProblems.invalid(400, sentence.strip());
-      enqueue(() -> CallProblems.send(exchange, problem));
-    } else {
-      enqueue(() -> exchange.send(new HttpAnswer(400, HttpAnswer.TEXT, sentence)));
-    }
+    Exchange exchange = new Exchange(this, any, uri, new byte[0], Optional.empty(), true);
+    HttpAnswer text = new HttpAnswer(problem.status(), HttpAnswer.TEXT, problem.detail() + "\n");
+    enqueue(takesCalls() ? () -> CallProblems.send(exchange, problem) : () -> exchange.send(text));
   }
 
   private void enqueue(Runnable answer) {
@@ -280,7 +240,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private void dispatch(Exchange exchange) {
     try {
-      threads.execute(() -> handle(exchange));
+      port.threads.execute(() -> handle(exchange));
     } catch (RejectedExecutionException e) {
       abort(channel); // the server is closing, or too many requests wait
     }
@@ -301,8 +261,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     return channel;
   }
 
-  CallThreads calls() {
-    return calls;
+  HttpListener port() {
+    return port;
   }
 
   /** Writes the end of an answer, and then turns to the next request. Thread-safe. */
@@ -317,7 +277,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private void write(LastHttpContent end, Runnable onWritten) {
     var written = channel.writeAndFlush(end).addListener(done -> onWritten.run());
     if (!written.isDone()) {
-      waitIn(waiting().reading());
+      waitIn(placeOfRequest());
     }
     var _ = written.addListener(done -> next(done.isSuccess()));
   }
@@ -330,10 +290,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       abort(channel);
     } else if (!unanswered.isEmpty()) {
       unanswered.element().run();
+    } else if (isRefused && !hasEndedInput) {
+      // Most clients read nothing before they have sent all, and a close would break their pipe.
+      var _ = ((DuplexChannel) channel).shutdownOutput();
+      waitIn(port.slow);
     } else if (isEnding) {
       var _ = channel.close();
     } else {
-      waitIn(head == null ? waiting().idle() : waiting().slow());
+      waitIn(head == null ? port.idle : placeOfRequest());
     }
   }
 
@@ -342,6 +306,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
       isEnding = true;
+      hasEndedInput = true;
       if (unanswered.isEmpty()) {
         abort(channel);
       }

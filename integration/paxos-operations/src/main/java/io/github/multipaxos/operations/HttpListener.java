@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.client.port.Budget;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -32,25 +33,58 @@ import javax.net.ssl.SSLContext;
  */
 final class HttpListener implements AutoCloseable {
 
-  static final int MAX_IDLE = 200;
-  static final int MAX_SLOW = 80;
+  /** What a port is for. Each has a listener of its own, so that no call can displace a probe. */
+  enum Kind {
+    /** The handler runs on the threads, and a connection with TLS ends after one request. */
+    STATUS("paxos-operations-io", 200),
 
-  /** Connections of callers are counted apart, idle or slow, so that they displace no probe. */
-  static final int MAX_IDLE_CALLERS = 1000;
+    /** The handler runs on the event loop, and a refusal is a problem detail. */
+    CALLS("paxos-calls-io", 1000);
+
+    private final String thread;
+
+    /** So many connections may wait for their next request. */
+    final int maxIdle;
+
+    Kind(String thread, int maxIdle) {
+      this.thread = thread;
+      this.maxIdle = maxIdle;
+    }
+  }
+
+  /** So many connections may be slow. Of callers, only those count that hold a large request. */
+  static final int MAX_SLOW = 80;
 
   private static final int BACKLOG = 1024; // A probe that finds it full loses a second.
 
   /**
    * So many connections are accepted in one round of the loop, which is long during a flood. It is
-   * less than {@link #MAX_IDLE}, so that each is read before it can be displaced.
+   * less than {@link Kind#maxIdle}, so that each is read before it can be displaced.
    */
   private static final int ACCEPTS = 96;
 
   private static final long CLOSE_SECONDS = 5;
 
-  private final EventLoopGroup loop = newLoop();
-  private final ChannelGroup channels = new DefaultChannelGroup(loop.next(), true);
-  private final CallThreads calls = new CallThreads();
+  /**
+   * The large results and rows that wait for their clients. A status port has only reads, so both
+   * ports together take at most a quarter of the heap.
+   */
+  final Budget answers = new Budget(Runtime.getRuntime().maxMemory() / 6);
+
+  /** A read can be repeated, so reads leave a half to the results of commands. */
+  final Budget readAnswers = answers.half(0);
+
+  final Kind kind;
+  final Executor threads;
+
+  // A connection waits between two requests, within a request or an answer, or with a large
+  // request.
+  final WaitingClients idle;
+  final WaitingClients slow;
+  final WaitingClients large;
+
+  private final EventLoopGroup loop;
+  private final ChannelGroup channels;
   private final Channel socket;
   private volatile Consumer<Exchange> handler = Exchange::abort;
   private volatile Optional<Supplier<SSLContext>> tls;
@@ -59,25 +93,26 @@ final class HttpListener implements AutoCloseable {
    * Binds the address.
    *
    * @param tls is asked for the context of each connection
-   * @param limit the time in which a client must send its request, and again take the answer
-   * @param threads run the handler, except for calls, and {@code tls} and the expensive steps of
-   *     handshakes
+   * @param limit the time in which a client must send its request, and again take the answer.
+   *     Between two requests, it has 7.5 times as long
+   * @param threads run {@code tls} and the expensive steps of handshakes
    */
   HttpListener(
+      Kind kind,
       InetSocketAddress address,
       Optional<Supplier<SSLContext>> tls,
       Duration limit,
       Executor threads)
       throws IOException {
     this.tls = tls;
-    // A connection without TLS is used again, and should outlast the pause between two scrapes.
-    WaitingClients idlePlain = new WaitingClients(MAX_IDLE, limit.multipliedBy(3));
-    WaitingClients idleEncrypted = new WaitingClients(MAX_IDLE, limit);
-    WaitingClients plainCallers = new WaitingClients(MAX_IDLE_CALLERS, limit.multipliedBy(3));
-    WaitingClients encryptedCallers = new WaitingClients(MAX_IDLE_CALLERS, limit);
-    WaitingClients slow = new WaitingClients(MAX_SLOW, limit);
-    WaitingClients slowCallers = new WaitingClients(MAX_SLOW, limit);
-    WaitingClients readingCallers = new WaitingClients(MAX_IDLE_CALLERS, limit);
+    this.kind = kind;
+    this.threads = threads;
+    loop = newLoop(kind.thread);
+    channels = new DefaultChannelGroup(loop.next(), true);
+    // Balancers keep a connection for 60 seconds, and fail a request that meets its closing.
+    idle = new WaitingClients(kind.maxIdle, limit.multipliedBy(15).dividedBy(2), loop.next());
+    large = new WaitingClients(MAX_SLOW, limit, loop.next());
+    slow = kind == Kind.CALLS ? new WaitingClients(kind.maxIdle, limit, loop.next()) : large;
     boolean hadValues = FastThreadLocal.size() > 0; // They may be the application's.
     ChannelFuture bound =
         new ServerBootstrap()
@@ -93,16 +128,7 @@ final class HttpListener implements AutoCloseable {
                     channels.add(channel);
                     Optional<Supplier<SSLContext>> context = HttpListener.this.tls;
                     context.ifPresent(it -> channel.pipeline().addLast(new TlsStart(it, threads)));
-                    WaitingClients idle = context.isEmpty() ? idlePlain : idleEncrypted;
-                    WaitingClients callers = context.isEmpty() ? plainCallers : encryptedCallers;
-                    new HttpConnection(
-                            channel,
-                            new HttpConnection.Waiting(idle, slow, slow),
-                            new HttpConnection.Waiting(callers, slowCallers, readingCallers),
-                            threads,
-                            calls,
-                            handler)
-                        .install();
+                    new HttpConnection(channel, HttpListener.this, handler).install();
                   }
                 })
             .bind(address)
@@ -124,17 +150,13 @@ final class HttpListener implements AutoCloseable {
 
   /** The thread is no daemon, unless its creator is: a program runs as long as it serves. */
   @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
-  private static EventLoopGroup newLoop() {
-    ThreadFactory thread = task -> new FastThreadLocalThread(task, "paxos-operations-io");
+  private static EventLoopGroup newLoop(String name) {
+    ThreadFactory thread = task -> new FastThreadLocalThread(task, name);
     return new io.netty.channel.nio.NioEventLoopGroup(1, thread);
   }
 
   InetSocketAddress address() {
     return (InetSocketAddress) socket.localAddress();
-  }
-
-  CallThreads calls() {
-    return calls;
   }
 
   /** Replaces the {@code tls} of the constructor, for the connections that are accepted later. */
@@ -148,10 +170,9 @@ final class HttpListener implements AutoCloseable {
     socket.config().setAutoRead(true);
   }
 
-  /** Answers the calls in progress, stops listening and closes all connections. */
+  /** Stops listening and closes all connections. */
   @Override
   public void close() {
-    calls.close();
     // A loop of Netty 4.2 that is told to end while it runs a task leaves its channels open.
     if (!loop.isShuttingDown()) {
       channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);

@@ -49,7 +49,6 @@ final class ImplicitServer {
                     new IllegalArgumentException(
                         "the status page needs " + settings.nameOf("status.listen")));
     boolean showsRows = DevelopmentSettings.showsRows(settings);
-    boolean allowsCalls = DevelopmentSettings.allowsCalls(settings);
     Opening configured =
         it -> {
           OperationsServer server = opening.open(it);
@@ -57,9 +56,6 @@ final class ImplicitServer {
           server.clientPort().await(settings);
           if (showsRows) {
             server.showRows();
-          }
-          if (allowsCalls) {
-            server.allowCalls();
           }
           return server;
         };

@@ -5,9 +5,7 @@ import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.client.port.CallSource;
 import io.github.multipaxos.client.port.Ports;
-import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.client.port.RowSource;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
@@ -90,8 +88,7 @@ final class NodeRoutes implements Routes {
       case "/snapshot" -> node.snapshot().thenApply(slot -> "took a snapshot of slot " + slot);
       default ->
           throw new IllegalArgumentException(
-              "there is no such request; use /members, /members/preview, /transfer, /snapshot, /erase or"
-                  + " /backup");
+              "this node is not a host, and has no groups; use /members");
     };
   }
 
@@ -147,27 +144,6 @@ final class NodeRoutes implements Routes {
                 new IllegalStateException(
                     "this member runs no TableMachine in this group, or is a witness; ask another"
                         + " member or group, or read the state with 'paxos backup' and 'paxos export'"));
-  }
-
-  @Override
-  public CallSource calls() {
-    return Ports.of(node).calls().orElseThrow(() -> new CallRoutes.Refusal(whyNoCalls()));
-  }
-
-  private Problem whyNoCalls() {
-    NodeDetails status = node.details();
-    return Optional.ofNullable(status.members().members().get(status.identity().node()))
-            .filter(it -> it.isWitness())
-            .isPresent()
-        ? Problem.refused(503, "WITNESS", "This member is a witness. Use another one.")
-        : CallProblems.invalid(
-            404,
-            "this member runs no TableMachine in this group; /groups lists the groups of a host");
-  }
-
-  @Override
-  public boolean isStarting() {
-    return false;
   }
 
   @Override

@@ -26,7 +26,6 @@ import java.util.function.Supplier;
  *   <li>{@code /members} has the members, as text
  *   <li>{@code /metrics} has the metrics, in the format of Prometheus
  *   <li>{@code /tables} has the tables and their rows, after {@link #showRows}
- *   <li>{@code /requests} takes the commands and queries of the service, after {@link #allowCalls}
  * </ul>
  *
  * <p>{@code HostOperations} starts a server for a host with several groups.
@@ -59,7 +58,6 @@ public final class OperationsServer implements AutoCloseable {
   private final MetricsText metrics;
   private final StatusTables tables;
   private final RowRoutes rows;
-  private final CallRoutes calls;
   private final AccessControl access;
   private final ClientPortProbe clientPort;
 
@@ -69,13 +67,11 @@ public final class OperationsServer implements AutoCloseable {
       MetricsText metrics,
       StatusTables tables,
       RowRoutes rows,
-      CallRoutes calls,
       AccessControl access,
       ClientPortProbe clientPort) {
     this.clientPort = clientPort;
     this.access = access;
     this.rows = rows;
-    this.calls = calls;
     this.tables = tables;
     this.port = port;
     this.scheme = scheme;
@@ -166,10 +162,6 @@ public final class OperationsServer implements AutoCloseable {
     AccessControl access = new AccessControl(options.password(), cluster);
     earlier.ifPresent(it -> access.setReadPassword(it.access.readPassword()));
     SwitchablePort port = earlier.isPresent() ? earlier.get().port : new SwitchablePort(options);
-    CallRoutes calls = new CallRoutes(access, port.calls());
-    if (earlier.isPresent() && earlier.get().calls.isOn()) {
-      calls.switchOn();
-    }
     ClientPortProbe clientPort =
         earlier.map(it -> it.clientPort).orElseGet(() -> new ClientPortProbe(System.getenv()));
     try {
@@ -182,7 +174,7 @@ public final class OperationsServer implements AutoCloseable {
       OperatorRequests requests = new OperatorRequests(options, access, port.backups());
       port.serve(
           options,
-          new RequestHandler(routes, metrics, access, requests, rows, calls, clientPort)::handle,
+          new RequestHandler(routes, metrics, access, requests, rows, clientPort)::handle,
           () -> {
             timers.forEach(Runnable::run);
             tables.close();
@@ -190,7 +182,7 @@ public final class OperationsServer implements AutoCloseable {
             metrics.close();
           });
       String scheme = options.tls().isPresent() ? "https" : "http";
-      return new OperationsServer(port, scheme, metrics, tables, rows, calls, access, clientPort);
+      return new OperationsServer(port, scheme, metrics, tables, rows, access, clientPort);
     } catch (RuntimeException | Error e) {
       port.close();
       throw e;
@@ -241,26 +233,9 @@ public final class OperationsServer implements AutoCloseable {
   }
 
   /**
-   * Lets programs send the typed commands and queries of each {@code TableMachine} as JSON, with
-   * {@code POST /requests/NAME} or {@code paxos call}. The setting {@code status.calls} does the
-   * same for a server that settings have started.
-   *
-   * <p>A call needs the password, or without one a certificate of the cluster, and no browser can
-   * make one. Without a password or TLS, every program of this machine can. Calls go through the
-   * client of the replica, in its session. They meet the validator, but not your controllers, nor
-   * the authorizer of the port for clients: whoever may call can send every request.
-   *
-   * <p>The logger {@code io.github.multipaxos.operations.calls} notes each type of request with
-   * each status at most every ten seconds, and never a key, a request or a result.
-   */
-  public void allowCalls() {
-    calls.switchOn();
-  }
-
-  /**
    * Accepts the setting {@code status.read-password}, if it is given. That second password shows
-   * the status and the rows, and never makes a call, a change or a backup. A server that settings
-   * have started does this by itself.
+   * the status and the rows, and never makes a change or a backup. A server that settings have
+   * started does this by itself.
    *
    * @throws IllegalArgumentException if that password is too short, equals {@code status.password},
    *     or would restrict nobody because the settings have neither that password nor TLS

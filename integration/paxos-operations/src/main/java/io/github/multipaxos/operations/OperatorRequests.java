@@ -26,6 +26,17 @@ final class OperatorRequests {
   /** The content type of a request: words, separated by spaces. */
   static final String TYPE = "application/x-paxos";
 
+  private static final List<String> PATHS =
+      List.of(
+          "/members",
+          "/members/preview",
+          "/all/members",
+          "/all/members/preview",
+          "/transfer",
+          "/snapshot",
+          "/erase",
+          "/backup");
+
   private static final int MAX_BYTES = 1 << 14;
 
   private final AccessControl access;
@@ -40,7 +51,7 @@ final class OperatorRequests {
 
   /** Begins to carry out a request, and answers it later. */
   void handle(Exchange exchange, Target target) {
-    Optional<HttpAnswer> refusal = refusal(exchange);
+    Optional<HttpAnswer> refusal = refusal(exchange, target.path());
     if (refusal.isPresent()) {
       exchange.send(refusal.get());
       return;
@@ -107,9 +118,12 @@ final class OperatorRequests {
     }
   }
 
-  private Optional<HttpAnswer> refusal(Exchange exchange) {
+  private Optional<HttpAnswer> refusal(Exchange exchange, String path) {
     if (!access.isAllowed(exchange)) {
       return Optional.of(text(access.refusalStatus(exchange), access.requirement(exchange)));
+    }
+    if (!PATHS.contains(path)) {
+      return Optional.of(text(404, "there is no such path; use " + String.join(", ", PATHS)));
     }
     if (!isEnabled) {
       return Optional.of(

@@ -22,7 +22,6 @@ final class RequestHandler {
   private final AccessControl access;
   private final OperatorRequests requests;
   private final RowRoutes rows;
-  private final CallRoutes calls;
   private final ClientPortProbe clientPort;
   private final Map<String, HttpAnswer> files;
 
@@ -32,10 +31,8 @@ final class RequestHandler {
       AccessControl access,
       OperatorRequests requests,
       RowRoutes rows,
-      CallRoutes calls,
       ClientPortProbe clientPort) {
     this.clientPort = clientPort;
-    this.calls = calls;
     this.rows = rows;
     this.root = root;
     this.metrics = metrics;
@@ -63,7 +60,8 @@ final class RequestHandler {
 
   void handle(Exchange exchange) {
     if (CallRoutes.serves(exchange.path())) {
-      calls.handle(exchange, root);
+      String advice = "this is the status port; send calls to the port of serve.http.listen";
+      CallProblems.send(exchange, CallProblems.invalid(404, advice));
       return;
     }
     switch (exchange.method()) {

@@ -3,7 +3,6 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.client.port.CallSource;
 import io.github.multipaxos.client.port.RowSource;
 import java.io.InputStream;
 import java.util.List;
@@ -38,12 +37,6 @@ interface Routes extends AutoCloseable {
    * Returns the tables, or throws an {@link IllegalStateException} that says why there are none.
    */
   RowSource rows();
-
-  /** Returns the typed requests, or throws a {@link CallRoutes.Refusal}. */
-  CallSource calls();
-
-  /** Returns whether the start of the node, or of a host's application or group, goes on. */
-  boolean isStarting();
 
   /** Returns the routes of a group; empty if none has this name. */
   Optional<Routes> group(String name);

@@ -3,7 +3,6 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.client.port.CallSource;
 import io.github.multipaxos.client.port.RowSource;
 import io.github.multipaxos.node.base.StartProgress;
 import java.io.InputStream;
@@ -100,16 +99,6 @@ record StartingRoutes(StartProgress start) implements Routes {
   @Override
   public RowSource rows() {
     throw new TooEarly();
-  }
-
-  @Override
-  public CallSource calls() {
-    throw new CallRoutes.Refusal(CallProblems.STARTING);
-  }
-
-  @Override
-  public boolean isStarting() {
-    return true;
   }
 
   @Override

@@ -23,7 +23,9 @@ final class SwitchablePort implements AutoCloseable {
   SwitchablePort(OperationsOptions options) throws IOException {
     InetSocketAddress address = options.listen();
     try {
-      listener = new HttpListener(address, options.tls(), REQUEST_LIMIT, threads);
+      listener =
+          new HttpListener(
+              HttpListener.Kind.STATUS, address, options.tls(), REQUEST_LIMIT, threads);
     } catch (IOException e) {
       threads.close();
       throw new IOException(
@@ -41,10 +43,6 @@ final class SwitchablePort implements AutoCloseable {
 
   InetSocketAddress address() {
     return listener.address();
-  }
-
-  CallThreads calls() {
-    return listener.calls();
   }
 
   BackupTransfers backups() {

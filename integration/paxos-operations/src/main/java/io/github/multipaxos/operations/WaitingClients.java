@@ -3,8 +3,8 @@ package io.github.multipaxos.operations;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.Future;
+import java.util.SequencedMap;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,35 +15,46 @@ final class WaitingClients {
 
   private final int max;
   private final Duration limit;
-  private final Map<Channel, Future<?>> deadlines = new LinkedHashMap<>(); // the oldest first
+  private final ScheduledExecutorService loop;
+  private final SequencedMap<Channel, Long> deadlines = new LinkedHashMap<>(); // the oldest first
+  private boolean hasTimer; // one for all, since most connections leave within microseconds
 
-  WaitingClients(int max, Duration limit) {
+  WaitingClients(int max, Duration limit, ScheduledExecutorService loop) {
     this.max = max;
     this.limit = limit;
+    this.loop = loop;
   }
 
   /** Begins to wait. A connection that waits already keeps its deadline. */
   void add(Channel channel) {
-    if (!channel.isOpen() || deadlines.containsKey(channel)) {
-      return;
-    }
-    deadlines.put(
-        channel,
-        channel.eventLoop().schedule(() -> expel(channel), limit.toNanos(), TimeUnit.NANOSECONDS));
-    if (deadlines.size() > max) {
-      expel(deadlines.keySet().iterator().next());
+    if (channel.isOpen()) {
+      deadlines.putIfAbsent(channel, System.nanoTime() + limit.toNanos());
+      if (deadlines.size() > max || !hasTimer) {
+        expel();
+      }
     }
   }
 
   void remove(Channel channel) {
-    Future<?> deadline = deadlines.remove(channel);
-    if (deadline != null) {
-      deadline.cancel(false);
+    deadlines.remove(channel);
+  }
+
+  private void expel() {
+    while (!deadlines.isEmpty()) {
+      long left = deadlines.firstEntry().getValue() - System.nanoTime();
+      if (left > 0 && deadlines.size() <= max) {
+        if (!hasTimer) {
+          hasTimer = true;
+          var _ = loop.schedule(this::onTimer, left, TimeUnit.NANOSECONDS);
+        }
+        return;
+      }
+      HttpConnection.abort(deadlines.pollFirstEntry().getKey());
     }
   }
 
-  private void expel(Channel channel) {
-    remove(channel);
-    HttpConnection.abort(channel);
+  private void onTimer() {
+    hasTimer = false;
+    expel();
   }
 }

@@ -26,7 +26,12 @@ class HttpListenerCloseTest {
 
   private static void openAndClose(InetSocketAddress address) throws IOException {
     try (var listener =
-        new HttpListener(address, Optional.empty(), Duration.ofSeconds(10), Runnable::run)) {
+        new HttpListener(
+            HttpListener.Kind.STATUS,
+            address,
+            Optional.empty(),
+            Duration.ofSeconds(10),
+            Runnable::run)) {
       listener.start(Exchange::abort);
     }
   }

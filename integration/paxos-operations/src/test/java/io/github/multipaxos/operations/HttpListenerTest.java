@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.operations.HttpListener.Kind;
 import io.github.multipaxos.testkit.process.Wait;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequestDecoder;
@@ -47,6 +48,7 @@ class HttpListenerTest {
   private final List<Socket> clients = new ArrayList<>();
   private final List<String> callers = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Exchange> postponed = new CompletableFuture<>();
+  private final CallThreads places = new CallThreads();
   private HttpListener server;
 
   @AfterEach
@@ -58,11 +60,18 @@ class HttpListenerTest {
       server.close();
     }
     threads.close();
+    places.close();
   }
 
   private void serve(Duration limit, Optional<Supplier<SSLContext>> tls) throws IOException {
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    server = new HttpListener(any, tls, limit, threads);
+    server = new HttpListener(Kind.STATUS, any, tls, limit, threads);
+    server.start(this::answer);
+  }
+
+  private void serveCalls(Duration limit, Optional<Supplier<SSLContext>> tls) throws IOException {
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    server = new HttpListener(Kind.CALLS, any, tls, limit, places.workers);
     server.start(this::answer);
   }
 
@@ -174,7 +183,16 @@ class HttpListenerTest {
   void refusesLargeRequests(String rest) throws IOException {
     serve();
 
-    assertThat(rest(send(POST + rest))).startsWith("HTTP/1.1 400 ").contains("128 KiB");
+    assertThat(rest(send(POST + rest))).startsWith("HTTP/1.1 413 ").contains("128 KiB");
+  }
+
+  @Test
+  void letsAClientSendAllOfALargeRequestBeforeItReadsTheRefusal() throws IOException {
+    serve();
+
+    Socket client = send(call("Large", 40 << 20));
+
+    assertThat(rest(client)).startsWith("HTTP/1.1 413 ");
   }
 
   @Test
@@ -215,7 +233,7 @@ class HttpListenerTest {
     Socket patient = send("GET /later HTTP/1.0\r\n\r\n");
     Exchange exchange = postponed.get();
     Socket oldest = send(sent);
-    for (int i = 0; i < (sent.isEmpty() ? HttpListener.MAX_IDLE : HttpListener.MAX_SLOW); i++) {
+    for (int i = 0; i < (sent.isEmpty() ? Kind.STATUS.maxIdle : HttpListener.MAX_SLOW); i++) {
       if (i % 32 == 0) { // the server has then seen the earlier ones, and its backlog is empty
         assertThat(ask(LAST)).endsWith("</last >");
       }
@@ -254,7 +272,7 @@ class HttpListenerTest {
     exchange.send(new HttpAnswer(200, HttpAnswer.TEXT, "too late"));
 
     assertThat(rest(client)).isEmpty();
-    server = new HttpListener(address, Optional.empty(), NEVER, threads);
+    server = new HttpListener(Kind.STATUS, address, Optional.empty(), NEVER, threads);
   }
 
   @ParameterizedTest
@@ -295,22 +313,22 @@ class HttpListenerTest {
   }
 
   @Test
-  void callsThatBlockKeepNoProbeWaitingAndFurtherOnesAreRefused() throws Exception {
+  void callsThatFindNoPlaceAreRefused() throws Exception {
     CompletableFuture<Void> release = new CompletableFuture<>();
-    serve();
+    serveCalls(NEVER, Optional.empty());
     server.start(
-        exchange -> {
-          if (CallRoutes.serves(exchange.path())) {
-            release.join();
-          }
-          answer(exchange);
-        });
+        exchange ->
+            places.execute(
+                exchange,
+                () -> {
+                  release.join();
+                  answer(exchange);
+                }));
     List<Socket> calls = new ArrayList<>();
     try {
       for (int i = 0; i <= CallThreads.PLACES / 2; i++) {
         calls.add(send(call("Slow", CallThreads.BYTES_PER_PLACE)));
         calls.get(i).shutdownOutput();
-        assertThat(ask("GET /live HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 200");
       }
       Wait.await().until(() -> anyHasAnswer(calls));
     } finally {
@@ -326,36 +344,33 @@ class HttpListenerTest {
   }
 
   @Test
-  void connectionsBetweenCallsAndOtherIdleOnesDoNotDisplaceEachOther() throws Exception {
-    serve();
-    Socket silent = send("");
-    List<Socket> pool = new ArrayList<>();
-    for (int i = 0; i < HttpListener.MAX_IDLE + 2; i++) {
-      pool.add(send(call("First", 0)));
-      assertThat(pool.get(i).getInputStream().read()).isEqualTo('H');
-    }
+  void anIdleConnectionOutlastsThePoolOfABalancer() throws Exception {
+    Duration limit = Duration.ofMillis(200); // It stands for ten seconds.
+    serveCalls(limit, Optional.empty());
+    long began = System.nanoTime();
 
-    for (Socket oldest : List.of(silent, pool.get(0))) {
-      oldest.getOutputStream().write(LAST.getBytes(ISO_8859_1));
-      assertThat(rest(oldest)).endsWith("</last >");
-    }
+    assertThat(rest(send(call("First", 0)))).startsWith("HTTP/1.1 200");
+
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(limit.multipliedBy(7));
   }
 
-  @Test
-  void slowBodiesOfCallsDisplaceNoSlowProbe() throws Exception {
-    serve();
-    Socket probe = send("GET /live HTTP/1.1\r\n");
-    String head = "POST /requests/A HTTP/1.1\r\nContent-Length: 9\r\nExpect: 100-continue\r\n\r\n";
-    List<Socket> slow = new ArrayList<>();
-    for (int i = 0; i <= HttpListener.MAX_SLOW; i++) {
-      slow.add(send(head));
-      assertThat(slow.get(i).getInputStream().read()).isEqualTo('H');
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2 * Exchange.SMALL_BYTES})
+  void manyCallersMayBeSlowButFewWithALargeRequest(int sent) throws Exception {
+    serveCalls(NEVER, Optional.empty());
+    String head = "POST /requests/A HTTP/1.0\r\nContent-Length: %s\r\n\r\n".formatted(sent + 1);
+    Socket oldest = send(head + " ".repeat(sent));
+    for (int i = 0; i < 2 * HttpListener.MAX_SLOW; i++) {
+      assertThat(ask(LAST)).endsWith("</last >"); // The server has then seen the earlier ones.
+      send(head + " ".repeat(sent));
     }
 
-    probe.getOutputStream().write("Connection: close\r\n\r\n".getBytes(ISO_8859_1));
-
-    assertThat(rest(probe)).endsWith("</live >");
-    assertThat(rest(slow.get(0))).contains("100 Continue").doesNotContain("200");
+    if (sent == 0) {
+      oldest.getOutputStream().write('!');
+      assertThat(rest(oldest)).endsWith("</requests/A !>");
+    } else {
+      assertThat(rest(oldest)).isEmpty();
+    }
   }
 
   private static boolean anyHasAnswer(List<Socket> sockets) throws IOException {
@@ -378,18 +393,19 @@ class HttpListenerTest {
   @Test
   void closingTellsEachCallWhetherItsCommandMayBeApplied() throws Exception {
     BlockingQueue<Exchange> begun = new LinkedBlockingQueue<>();
-    serve();
-    server.start(begun::add);
+    serveCalls(NEVER, Optional.empty());
+    server.start(exchange -> places.execute(exchange, () -> begun.add(exchange)));
     Socket sent = send(call("Sent", 0));
-    assertThat(server.calls().beginCommand(begun.take())).isTrue();
+    assertThat(places.beginCommand(begun.take())).isTrue();
     Socket unsent = send(call("Unsent", 0));
     Exchange late = begun.take();
 
+    places.close();
     server.close();
 
     assertThat(rest(sent)).contains("HTTP/1.1 504", "STOPPED", "\"mayBeApplied\":true");
     assertThat(rest(unsent)).contains("HTTP/1.1 503", "STOPPED", "\"mayBeApplied\":false");
-    assertThat(server.calls().beginCommand(late)).isFalse();
+    assertThat(places.beginCommand(late)).isFalse();
   }
 
   @Test
@@ -400,12 +416,12 @@ class HttpListenerTest {
     context.init(null, new TrustManager[] {identity.toTrustManager()}, null);
     SSLContext own = SSLContext.getInstance("TLS");
     own.init(identity.toKeyManagerFactory().getKeyManagers(), null, null);
-    serve(NEVER, Optional.of(() -> own));
+    serveCalls(NEVER, Optional.of(() -> own));
     Socket client = context.getSocketFactory().createSocket(send(""), "127.0.0.1", 0, true);
 
-    String requests = call("One", 0) + "GET /live HTTP/1.1\r\n\r\n" + call("Two", 0);
+    String requests = call("One", 0) + LAST;
     client.getOutputStream().write(requests.getBytes(ISO_8859_1));
 
-    assertThat(rest(client)).contains("</requests/One >").endsWith("</live >");
+    assertThat(rest(client)).contains("</requests/One >").endsWith("</last >");
   }
 }

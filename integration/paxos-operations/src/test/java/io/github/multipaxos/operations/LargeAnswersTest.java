@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.client.port.CallSource;
+import io.github.multipaxos.client.port.HttpPort;
 import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.operations.json.PlainJson;
 import io.github.multipaxos.replica.Replica;
@@ -23,6 +24,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +104,33 @@ class LargeAnswersTest {
   private final BlockingQueue<Exchange> postponed = new LinkedBlockingQueue<>();
   private final List<Socket> clients = new ArrayList<>();
   private Replica<State, Request, Object> replica;
+  private final CallThreads threads = new CallThreads();
   private HttpListener port;
+
+  private final class Anybody implements HttpPort.Callers, HttpPort.Group {
+    @Override
+    public String principal(String user, byte[] password, X509Certificate certificate) {
+      return "anonymous";
+    }
+
+    @Override
+    public boolean isUnprotected() {
+      return true;
+    }
+
+    @Override
+    public HttpPort.Group group(String name) {
+      return this;
+    }
+
+    @Override
+    public CallSource calls() {
+      return Ports.of(replica.node()).calls().orElseThrow();
+    }
+
+    @Override
+    public void authorize(String principal, Object request) {}
+  }
 
   @BeforeEach
   void start(@TempDir Path data) throws IOException {
@@ -118,15 +146,15 @@ class LargeAnswersTest {
                 new Class<?>[] {Routes.class},
                 (proxy, method, arguments) ->
                     switch (method.getName()) {
-                      case "calls" -> Ports.of(replica.node()).calls().orElseThrow();
                       case "rows" -> Ports.of(replica.node()).rows().orElseThrow();
                       default -> false;
                     });
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    port = new HttpListener(any, Optional.empty(), Duration.ofDays(1), Runnable::run);
-    var calls = new CallRoutes(new AccessControl(Optional.empty(), () -> "texts"), port.calls());
+    port =
+        new HttpListener(
+            HttpListener.Kind.CALLS, any, Optional.empty(), Duration.ofDays(1), Runnable::run);
+    var calls = new CallRoutes(new Anybody(), threads, port.answers);
     RowRoutes rows = new RowRoutes();
-    calls.switchOn();
     rows.switchOn();
     port.start(
         exchange -> {
@@ -135,7 +163,7 @@ class LargeAnswersTest {
           } else if (RowRoutes.serves(exchange.path())) {
             rows.handle(exchange, routes, exchange.path(), Audience.OPERATOR);
           } else {
-            calls.handle(exchange, routes);
+            threads.execute(exchange, () -> calls.handle(exchange));
           }
         });
   }
@@ -146,6 +174,7 @@ class LargeAnswersTest {
       client.close();
     }
     Row.onRead = () -> {};
+    threads.close();
     port.close();
     replica.close();
   }
@@ -220,7 +249,7 @@ class LargeAnswersTest {
 
     call("Read", LARGE);
 
-    assertThat(WRITERS).isNotEmpty().isSubsetOf("paxos-queries", "paxos-operations-calls");
+    assertThat(WRITERS).isNotEmpty().isSubsetOf("paxos-queries", "paxos-calls");
   }
 
   @Test
@@ -233,6 +262,7 @@ class LargeAnswersTest {
         write.call(
             Map.of("length", (long) LARGE),
             headers,
+            request -> {},
             charged::complete,
             task -> {},
             PlainJson::write);
@@ -246,7 +276,8 @@ class LargeAnswersTest {
     var collect = Ports.of(replica.node()).calls().orElseThrow().requests().get("Collect");
     var headers = new CallSource.Headers(null, Duration.ZERO, null, null);
     CompletableFuture<Runnable> conversion = new CompletableFuture<>();
-    var result = collect.call(Map.of(), headers, bytes -> {}, conversion::complete, json);
+    var result =
+        collect.call(Map.of(), headers, request -> {}, bytes -> {}, conversion::complete, json);
     Runnable task = conversion.join();
     Row.onRead = onRead;
     Daemons.runWith(null, task);

@@ -78,7 +78,9 @@ import org.springframework.context.annotation.Import;
  *   <li>409: a lock is not held, a commit or a change of members is refused, the configuration
  *       store is full, or a member with an older release cannot read the command.
  *   <li>413: the command or the answer is too large.
- *   <li>422: an operator has told the cluster to skip the command.
+ *   <li>422: the idempotency key was used for another command, or an operator has told the cluster
+ *       to skip the command.
+ *   <li>429: the request is refused with a pause, which {@code Retry-After} gives.
  *   <li>500: {@code apply} has thrown, or the answer cannot be encoded.
  *   <li>503: any other rejection, with {@code Retry-After} if a later retry may succeed.
  *   <li>504: the outcome is unknown, or the result is lost.

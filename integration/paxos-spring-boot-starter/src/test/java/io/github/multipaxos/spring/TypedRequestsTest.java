@@ -199,7 +199,7 @@ class TypedRequestsTest {
               String first = join(http, "first", "ann");
 
               assertThat(join(http, "first", "ann")).startsWith("200").isEqualTo(first);
-              assertThat(join(http, "first", "bob")).startsWith("409").contains("KEY_USED");
+              assertThat(join(http, "first", "bob")).startsWith("422").contains("KEY_USED");
               assertThat(join(http, "second", "ann")).startsWith("400").contains("DUPLICATE");
               assertThat(join(http, "x".repeat(256), "bob")).startsWith("400").contains("1 to 255");
 

@@ -24,18 +24,7 @@ public final class DevelopmentSettings {
    * Returns whether the status port shows rows, which it does in development unless told not to.
    */
   public static boolean showsRows(Settings settings) {
-    return isOnByDefault(settings, "status.rows");
-  }
-
-  /**
-   * Returns whether the status port takes calls, which it does in development unless told not to.
-   */
-  public static boolean allowsCalls(Settings settings) {
-    return isOnByDefault(settings, "status.calls");
-  }
-
-  private static boolean isOnByDefault(Settings settings, String key) {
-    return settings.has(key) ? settings.isOn(key) : isOn(settings);
+    return settings.has("status.rows") ? settings.isOn("status.rows") : isOn(settings);
   }
 
   /**
@@ -54,7 +43,7 @@ public final class DevelopmentSettings {
             .formatted(name, name));
     settings.refuse(
         key ->
-            key.matches("(serve|status)\\.listen")
+            key.matches("(serve|serve\\.http|status)\\.listen")
                 && !isLoopback(settings.unread().or(settings), key),
         "must have a loopback address such as 127.0.0.1 beside %s. In production, remove %s"
             .formatted(name, name));

@@ -90,6 +90,11 @@ public final class UnusedSettings {
     }
   }
 
+  /** Returns whether the settings open a port for remote clients, or one for calls over HTTP. */
+  public static boolean opensClientPort(Settings settings) {
+    return settings.has("serve.listen") || settings.has("serve.http.listen");
+  }
+
   /** Checks the settings of a node whose client port is about to open. */
   public static void ofClientPort(Settings settings, boolean hasPassword) {
     settings
@@ -117,7 +122,7 @@ public final class UnusedSettings {
     besideTls(settings, "", log);
     besideTls(settings, "serve.", log);
     List<String> readers =
-        Stream.of("serve.listen", "servers")
+        Stream.of("serve.listen", "serve.http.listen", "servers")
             .filter(settings::has)
             .map(it -> it.equals("servers") ? "client.password" : "serve.password")
             .toList();

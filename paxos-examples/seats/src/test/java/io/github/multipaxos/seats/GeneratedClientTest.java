@@ -76,9 +76,8 @@ class GeneratedClientTest {
             "--paxos.members=1=127.0.0.1:" + Loopback.freePort(),
             "--paxos.data=" + scratch.resolve("data"),
             "--paxos.segment-bytes=1m",
-            "--paxos.status.listen=" + address,
-            "--paxos.status.password=" + PASSWORD,
-            "--paxos.status.calls=true");
+            "--paxos.serve.http.listen=" + address,
+            "--paxos.serve.password=" + PASSWORD);
   }
 
   private static void download(String url, Path file) throws Exception {

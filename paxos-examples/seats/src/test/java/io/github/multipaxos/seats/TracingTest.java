@@ -48,7 +48,7 @@ class TracingTest {
   private static final InMemorySpanExporter SPANS = InMemorySpanExporter.create();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-  private static final String STATUS = "127.0.0.1:" + Loopback.freePort();
+  private static final String CALLS = "127.0.0.1:" + Loopback.freePort();
 
   private static ConfigurableApplicationContext member;
   private static ConfigurableApplicationContext kiosk;
@@ -112,8 +112,7 @@ class TracingTest {
             "--paxos.members=1=127.0.0.1:" + Loopback.freePort(),
             "--paxos.data=" + data,
             "--paxos.segment-bytes=1m",
-            "--paxos.status.listen=" + STATUS,
-            "--paxos.status.calls=true",
+            "--paxos.serve.http.listen=" + CALLS,
             "--paxos.serve.listen=" + port);
     kiosk = run(Kiosk.class, "--spring.config.name=none", "--paxos.servers=" + port);
   }
@@ -196,7 +195,7 @@ class TracingTest {
   void aCallToTheStatusPortContinuesItsCallersTrace() throws Exception {
     var response =
         HTTP.send(
-            HttpRequest.newBuilder(URI.create("http://" + STATUS + "/requests/Hold"))
+            HttpRequest.newBuilder(URI.create("http://" + CALLS + "/requests/Hold"))
                 .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01")
                 .header("Content-Type", "application/json")
                 .POST(

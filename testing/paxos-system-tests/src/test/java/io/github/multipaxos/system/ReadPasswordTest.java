@@ -82,7 +82,7 @@ class ReadPasswordTest {
   }
 
   private HttpResponse<String> post(String path, String password) throws Exception {
-    String type = path.contains("/requests/") ? "application/json" : "application/x-paxos";
+    String type = "application/x-paxos";
     return client.send(
         request(path, password).header("Content-Type", type).POST(BodyPublishers.noBody()).build(),
         BodyHandlers.ofString());
@@ -99,16 +99,14 @@ class ReadPasswordTest {
           assertThat(get(group + path, READ)).as(path).isEqualTo(200);
           assertThat(get(group + path, "neither-of-the-two")).as(path).isEqualTo(401);
         }
-        for (String path :
-            "/backup /snapshot /erase /transfer /members /requests/Add /requests/Size"
-                .split(" ", -1)) {
+        for (String path : "/backup /snapshot /erase /transfer /members".split(" ", -1)) {
           HttpResponse<String> refusal = post(group + path, READ);
           assertThat(refusal.statusCode()).as(path).isEqualTo(403);
           assertThat(refusal.body()).contains("the read password only shows");
         }
       }
       assertThat(get("/tables/credits/row?key=acme", READ)).isEqualTo(404);
-      assertThat(post("/requests/Add", FULL).body()).isEqualTo("1\n");
+      replica.propose(new Add()).join();
       assertThat(get("/tables/credits/row?key=acme", READ)).isEqualTo(200);
       assertThat(post("/snapshot", FULL).statusCode()).isEqualTo(200);
     }

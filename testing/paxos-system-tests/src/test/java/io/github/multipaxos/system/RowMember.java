@@ -23,21 +23,31 @@ import java.util.stream.Stream;
 /** A member with its status port, for the tests that look at rows. */
 class RowMember<C, R> implements AutoCloseable {
   final int port = Loopback.freePort();
+  private final int callsPort = Loopback.freePort();
   final Replica<?, C, R> replica;
   String err = "";
 
   RowMember(TableMachine<?, C, R> machine, Path data, Map<String, Object> more) throws IOException {
     Settings own =
         Settings.of(
-            Map.of("data", data, "segment-bytes", "1m", "status.listen", "127.0.0.1:" + port));
+            Map.of(
+                "data",
+                data,
+                "segment-bytes",
+                "1m",
+                "status.listen",
+                "127.0.0.1:" + port,
+                "serve.http.listen",
+                "127.0.0.1:" + callsPort));
     replica = Replica.start(machine, own.or(Settings.of(more)));
     replica.whenReady().join();
   }
 
   int run(Writer out, String... words) {
     StringWriter errors = new StringWriter();
+    String endpoint = "127.0.0.1:" + (words[0].equals("call") ? callsPort : port);
     Stream<String> place =
-        words[0].equals("export") ? Stream.of() : Stream.of("--endpoint", "127.0.0.1:" + port);
+        words[0].equals("export") ? Stream.of() : Stream.of("--endpoint", endpoint);
     int code =
         FileCommands.execute(
             Commands.paxos().setOut(new PrintWriter(out)).setErr(new PrintWriter(errors)),

@@ -65,7 +65,7 @@ final class EchoService implements AutoCloseable {
 
   EchoService(Path data) throws IOException {
     Map<String, Object> settings =
-        Map.of("development", true, "data", data, "status.listen", address);
+        Map.of("development", true, "data", data, "serve.http.listen", address);
     replica = Replica.start(new Machine(), Settings.of(settings));
     replica.whenReady().join();
   }

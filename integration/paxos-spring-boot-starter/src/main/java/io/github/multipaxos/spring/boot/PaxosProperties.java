@@ -118,7 +118,7 @@ final class PaxosProperties {
   boolean asksFor(String part) {
     return settings.has(part)
         || (unread != null
-            && unread.stream().anyMatch(it -> it.matches(part + "(listen|address|[0-9]*)")));
+            && unread.stream().anyMatch(it -> it.matches(part + "((http)?listen|address|[0-9]*)")));
   }
 
   Settings settings() {

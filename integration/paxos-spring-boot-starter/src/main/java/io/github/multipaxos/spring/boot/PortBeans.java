@@ -12,6 +12,7 @@ import io.github.multipaxos.spring.boot.Groups.Served;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.development.DevelopmentSettings;
 import io.github.multipaxos.text.parse.Values;
+import io.github.multipaxos.text.unused.UnusedSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -71,19 +72,11 @@ final class PortBeans {
 
   private static void configure(ClientServer.Builder<?> server, Settings settings, Bundles bundles)
       throws IOException {
-    if (!settings.has("serve.listen")) {
+    if (!UnusedSettings.opensClientPort(settings)) {
       settings.refuse(
           key -> key.startsWith("serve."),
           "is for the port of remote clients; remove it, or open that port with paxos.serve.listen");
     }
-    InetSocketAddress listen =
-        settings
-            .get("serve.listen", Values::address)
-            .filter(address -> address.getPort() != 0)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "paxos.serve.listen needs a host and a port, such as 127.0.0.1:7101"));
     boolean hasPassword =
         settings.secret("serve.password").or(() -> settings.secret("password")).isPresent();
     boolean needsAuthority = settings.isOn("serve.certificates") || !hasPassword;
@@ -91,16 +84,27 @@ final class PortBeans {
         .follow("serve.ssl-bundle", bundle -> Bundles.requireStores(bundle, needsAuthority))
         .ifPresent(server::tls);
     server.settings(settings);
-    if (!settings.has("serve.ssl-bundle") && !settings.has("serve.tls")) {
-      if (settings.isOn("serve.certificates")) {
-        throw new IllegalArgumentException("paxos.serve.certificates needs paxos.serve.ssl-bundle");
-      }
-      boolean isReachable = !listen.isUnresolved() && !listen.getAddress().isLoopbackAddress();
-      if (isReachable && !settings.isOn("serve.trusted-network")) {
-        throw new IllegalArgumentException(
-            "other machines can reach paxos.serve.listen; set paxos.serve.ssl-bundle, or"
-                + " paxos.serve.trusted-network if nobody else can reach or read that network");
-      }
+    boolean isPlain = !settings.has("serve.ssl-bundle") && !settings.has("serve.tls");
+    if (isPlain && settings.isOn("serve.certificates")) {
+      throw new IllegalArgumentException("paxos.serve.certificates needs paxos.serve.ssl-bundle");
+    }
+    for (String key : List.of("serve.listen", "serve.http.listen")) {
+      settings
+          .get(key, Values::address)
+          .ifPresent(it -> check(key, it, !isPlain || settings.isOn("serve.trusted-network")));
+    }
+  }
+
+  private static void check(String key, InetSocketAddress listen, boolean mayBePublic) {
+    if (listen.getPort() == 0) {
+      throw new IllegalArgumentException(
+          "paxos." + key + " needs a host and a port, such as 127.0.0.1:7101");
+    } else if (!mayBePublic && !listen.isUnresolved() && !listen.getAddress().isLoopbackAddress()) {
+      throw new IllegalArgumentException(
+          "other machines can reach paxos."
+              + key
+              + "; set paxos.serve.ssl-bundle, or paxos.serve.trusted-network if nobody else can"
+              + " reach or read that network");
     }
   }
 
@@ -120,13 +124,9 @@ final class PortBeans {
   OperationsServer paxosOperationsServer(
       Connection connection, EarlyStatus early, PaxosProperties properties) throws IOException {
     boolean showsRows = DevelopmentSettings.showsRows(properties.settings());
-    boolean allowsCalls = DevelopmentSettings.allowsCalls(properties.settings());
     OperationsServer page = early.handOver(connection);
     if (showsRows) {
       page.showRows();
-    }
-    if (allowsCalls) {
-      page.allowCalls();
     }
     connection.coordination().ifPresent(it -> LockStatus.of(it).addTo(page));
     connection.coordination().ifPresent(it -> InDoubtStatus.of(it).addTo(page));

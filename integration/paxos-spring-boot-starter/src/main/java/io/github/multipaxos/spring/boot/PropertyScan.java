@@ -2,6 +2,7 @@ package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.unused.UnusedSettings;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -103,7 +104,7 @@ final class PropertyScan {
       each.requireHarmless(none, settings);
     }
     if (scan.hasPasswordOfCommand
-        && settings.has("serve.listen")
+        && UnusedSettings.opensClientPort(settings)
         && settings.givenKeys().stream().noneMatch(it -> it.matches("(serve\\.)?password.*"))) {
       throw new IllegalArgumentException(
           "clients would need no password, because an application reads PAXOS_SERVE_PASSWORD, not"

@@ -10,6 +10,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.Encodings;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -80,12 +81,21 @@ class HttpAnswersTest {
   }
 
   @Test
-  void aUsedKeyIsAConflictThatInvitesNoRetry() throws Exception {
+  void aRefusalWithAPauseSaysWhenToRepeatIt() throws Exception {
+    var answer =
+        answers.answer(new RefusedException("no credit").withRetryAfter(Duration.ofMillis(6500)));
+
+    assertThat(answer.getStatusCode().value()).isEqualTo(429);
+    assertThat(answer.getHeaders().getFirst("Retry-After")).isEqualTo("7");
+  }
+
+  @Test
+  void aUsedKeyInvitesNoRetry() throws Exception {
     var failure = Objects.requireNonNull(ApplyFailure.failureOf(ApplyFailure.ofUsedKey("")));
 
     var answer = answers.answer(failure);
 
-    assertThat(answer.getStatusCode().value()).isEqualTo(409);
+    assertThat(answer.getStatusCode().value()).isEqualTo(422);
     assertThat(String.valueOf(answer.getBody()))
         .contains("KEY_USED", "has changed nothing", "Do not repeat")
         .doesNotContain("new key");

@@ -75,7 +75,7 @@ final class Visitor {
     until("it knows the booking", () -> isBooked(leader));
     String book = instances.origin(leader) + "/seats/1/book?person=";
     until("it repeats the answer for her key", () -> post(book + "Ada", key) == 200);
-    until("it refuses that key for Bob", () -> post(book + "Bob", key) == 409);
+    until("it refuses that key for Bob", () -> post(book + "Bob", key) == 422);
     until("she cannot book again without it", () -> post(book + "Ada") == 409);
     until(
         "a page lists her seat", () -> get(leader, "/bookings").path(0).path("seat").asInt(0) == 1);

@@ -40,6 +40,11 @@ final class ChainTrustManager extends X509ExtendedTrustManager {
             .orElseThrow();
   }
 
+  /** Returns this manager, or that of the JDK, which compares hosts if a connection asks for it. */
+  X509ExtendedTrustManager checkingHost(boolean checksHost) {
+    return checksHost ? authorities : this;
+  }
+
   private interface Check {
     void run() throws CertificateException;
   }

@@ -40,7 +40,7 @@ public final class Credentials {
   private final PrivateKey key;
   private final List<X509Certificate> chain;
   private final X509Certificate firstToExpire;
-  private final TrustManager trust;
+  private final ChainTrustManager trust;
 
   /** The ends of a connection at which a certificate must be valid. */
   enum Use {
@@ -64,7 +64,7 @@ public final class Credentials {
       PrivateKey key,
       List<X509Certificate> chain,
       X509Certificate firstToExpire,
-      TrustManager trust) {
+      ChainTrustManager trust) {
     this.key = key;
     this.chain = chain;
     this.firstToExpire = firstToExpire;
@@ -193,6 +193,10 @@ public final class Credentials {
    * disabled, because certificates may name nodes instead of hosts.
    */
   SSLContext context() {
+    return context(/* checksHost= */ false);
+  }
+
+  SSLContext context(boolean checksHost) {
     char[] none = {};
     try {
       KeyStore store = KeyStore.getInstance("PKCS12");
@@ -202,7 +206,8 @@ public final class Credentials {
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(store, none);
       SSLContext context = SSLContext.getInstance("TLSv1.3");
-      context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
+      context.init(
+          keys.getKeyManagers(), new TrustManager[] {trust.checkingHost(checksHost)}, null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("the JDK refuses a key that was checked", e);

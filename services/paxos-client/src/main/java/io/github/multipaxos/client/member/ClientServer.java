@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Close it before its endpoint, so that its clients move to another member at once.
  *
+ * <p>With the setting {@code serve.http.listen}, the server also takes calls over HTTP on that
+ * address, with the same TLS, passwords, groups and authorizers. If neither the settings nor the
+ * builder name a port or an address for remote clients, it opens only that port.
+ *
  * <h2>Limits</h2>
  *
  * <p>The {@link Builder} has the limits that you can change. These limits are fixed:
@@ -57,14 +61,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientServer implements AutoCloseable {
 
-  private final Acceptor acceptor;
   private final Load load;
   private final InetSocketAddress address;
+  private final Runnable close;
 
-  private ClientServer(Acceptor acceptor, Load load, InetSocketAddress address) {
-    this.acceptor = acceptor;
+  private ClientServer(Load load, InetSocketAddress address, Runnable close) {
     this.load = load;
     this.address = address;
+    this.close = close;
   }
 
   /** Returns a builder for a server of a member. */
@@ -80,15 +84,15 @@ public final class ClientServer implements AutoCloseable {
    */
   public static void check(Settings settings) throws IOException {
     // The settings stay unread, because the builder of the real port must still get them.
-    new Builder<>(null).settings(settings.unread().or(settings)).checkSizes();
+    new Builder<>(null).settings(settings.unread().or(settings)).checkEarly();
   }
 
-  /** Returns the address on which the server listens. */
+  /** Returns the address for remote clients, or that for calls if the server has only that. */
   public InetSocketAddress address() {
     return address;
   }
 
-  /** Returns the port on which the server listens. */
+  /** Returns the port of {@link #address}. */
   public int port() {
     return address.getPort();
   }
@@ -129,7 +133,7 @@ public final class ClientServer implements AutoCloseable {
    */
   @Override
   public void close() {
-    acceptor.close();
+    close.run();
   }
 
   /**
@@ -149,7 +153,8 @@ public final class ClientServer implements AutoCloseable {
     private Authorizer<? super C> authorizer = Authorizer.allowingAll();
     private @Nullable Supplier<SSLContext> tls;
     private @Nullable String host;
-    private int port = DEFAULT_PORT;
+    private @Nullable Integer port;
+    private @Nullable InetSocketAddress http;
     private boolean isTrusted;
     private boolean acceptsCertificates;
     private int connections = 16_384;
@@ -176,6 +181,11 @@ public final class ClientServer implements AutoCloseable {
      */
     public Builder<C> settings(Settings settings) throws IOException {
       new PortSettings(settings).applyTo(this);
+      return this;
+    }
+
+    Builder<C> takeCalls(InetSocketAddress address) {
+      this.http = address;
       return this;
     }
 
@@ -394,7 +404,7 @@ public final class ClientServer implements AutoCloseable {
      *     without {@link #onTrustedNetwork}, or if options contradict each other
      */
     public ClientServer start() throws IOException {
-      checkSizes();
+      checkEarly();
       if (acceptsCertificates && tls == null) {
         throw new IllegalArgumentException(
             "serve.certificates needs TLS; set serve.tls.cert-file, serve.tls.key-file and"
@@ -402,22 +412,54 @@ public final class ClientServer implements AutoCloseable {
       }
       UnusedSettings.ofClientPort(
           NodeHandle.of(Objects.requireNonNull(endpoint).node()).settings(), !passwords.isEmpty());
-      InetSocketAddress wanted = listenAddress();
-      Limits limits = limits();
-      Load load = new Load(limits);
-      Logins logins =
-          new Logins(passwords, tls != null && (acceptsCertificates || passwords.isEmpty()));
+      InetSocketAddress wanted =
+          listenAddress(host, Objects.requireNonNullElse(port, DEFAULT_PORT));
+      Load load = new Load(limits());
       List<Gate<?, ?, ?>> gates = new ArrayList<>(added);
       gates.add(0, new Gate<>(endpoint, authorizer));
+      if (http == null) {
+        return listen(wanted, gates, load);
+      }
+      HttpCallers callers = new HttpCallers(gates, logins(), tls, isTrusted);
+      InetSocketAddress ofCalls =
+          callers.listen(listenAddress(http.getHostString(), http.getPort()));
+      if (host == null && port == null) {
+        return new ClientServer(load, ofCalls, callers::close);
+      }
+      try {
+        ClientServer remote = listen(wanted, gates, load);
+        return new ClientServer(
+            load,
+            remote.address,
+            () -> {
+              remote.close();
+              callers.close();
+            });
+      } catch (IOException | RuntimeException e) {
+        callers.close();
+        throw e;
+      }
+    }
+
+    private ClientServer listen(InetSocketAddress wanted, List<Gate<?, ?, ?>> gates, Load load)
+        throws IOException {
+      Limits limits = limits();
       List<Door> doors = new ArrayList<>();
       for (Gate<?, ?, ?> gate : gates) {
         doors.add(new Door(gate, added.isEmpty() ? load : new Load(load, limits), addresses));
       }
-      Acceptor acceptor = new Acceptor(new Doors(doors), limits, load, logins, tls);
-      return new ClientServer(acceptor, load, acceptor.listen(wanted));
+      Acceptor acceptor = new Acceptor(new Doors(doors), limits, load, logins(), tls);
+      return new ClientServer(load, acceptor.listen(wanted), acceptor::close);
     }
 
-    private void checkSizes() {
+    private Logins logins() {
+      return new Logins(passwords, tls != null && (acceptsCertificates || passwords.isEmpty()));
+    }
+
+    private void checkEarly() {
+      if (http != null) {
+        var _ = HttpCallers.check(logins());
+      }
       check(
           "maxRequestBytes, which must fit in maxBytesInFlightPerConnection,",
           payloadBytes,
@@ -425,7 +467,7 @@ public final class ClientServer implements AutoCloseable {
           bytesEach);
     }
 
-    private InetSocketAddress listenAddress() throws IOException {
+    private InetSocketAddress listenAddress(@Nullable String host, int port) throws IOException {
       boolean mayBePublic = tls != null || isTrusted;
       if (host == null) {
         return mayBePublic

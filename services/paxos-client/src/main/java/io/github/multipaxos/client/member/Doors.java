@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
  */
 record Doors(List<Door> all) {
 
-  private static final String FURTHER_GROUPS =
+  static final String FURTHER_GROUPS =
       "A port takes further groups with ClientServer.Builder.add; for a Replica, call that in"
-          + " Replica.serve";
+          + " port(…) of its builder";
 
   private static final int MAX_NAMED = 8;
 

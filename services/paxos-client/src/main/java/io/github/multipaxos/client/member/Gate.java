@@ -20,6 +20,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.request.Command;
 import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionRequest;
@@ -166,6 +167,16 @@ final class Gate<C, R, E> {
           throw RefusedException.invalid(
               "the server does not know this level of consistency; upgrade the members first");
     };
+  }
+
+  /** Throws if the typed request of a call over HTTP is refused. */
+  @SuppressWarnings("unchecked") // A request of another type fails in the authorizer.
+  void authorize(String principal, Object request) {
+    if (request instanceof Command) {
+      require(() -> authorizer.mayExec(principal, (C) request), principal, "send this command");
+    } else {
+      require(() -> authorizer.mayQuery(principal, (C) request), principal, "run this query");
+    }
   }
 
   /** Throws if a watch is refused. */

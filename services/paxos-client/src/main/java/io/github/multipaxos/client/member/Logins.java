@@ -9,6 +9,7 @@ import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.credentials.CertificateNames;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,10 @@ final class Logins {
     this.acceptsCertificates = acceptsCertificates;
   }
 
+  Collection<Secret> passwords() {
+    return passwords.values();
+  }
+
   boolean acceptsCertificates() {
     return acceptsCertificates;
   }
@@ -43,9 +48,34 @@ final class Logins {
    */
   String principal(
       Wire.Hello hello, @Nullable X509Certificate certificate, InetAddress from, long nowNanos) {
-    if (!passwords.isEmpty() && !hello.getPassword().isEmpty()) {
-      return user(hello, from, nowNanos);
-    } else if (acceptsCertificates && certificate != null) {
+    return passwords.isEmpty() || hello.getPassword().isEmpty()
+        ? withoutPassword(certificate)
+        : user(hello, from, nowNanos);
+  }
+
+  /** Returns the principal of a call over HTTP, where tools send any name beside a password. */
+  String principalOfCall(String user, byte[] password, @Nullable X509Certificate certificate) {
+    if (passwords.isEmpty() || password.length == 0) {
+      return withoutPassword(certificate);
+    }
+    String known = passwords.containsKey(user) ? user : Protocol.DEFAULT_USER;
+    if (matches(known, password)) {
+      return known;
+    }
+    throw wrongPassword();
+  }
+
+  private boolean matches(String user, byte[] password) {
+    return passwords.getOrDefault(user, NO_USER).matches(password) && passwords.containsKey(user);
+  }
+
+  private static RefusedException wrongPassword() {
+    return RefusedException.denied(
+        "wrong user or password; give the client those that the server has");
+  }
+
+  private String withoutPassword(@Nullable X509Certificate certificate) {
+    if (acceptsCertificates && certificate != null) {
       return subject(certificate);
     } else if (!acceptsCertificates && passwords.isEmpty()) {
       return "anonymous";
@@ -85,14 +115,11 @@ final class Logins {
               + "; correct the clients there");
     }
     String user = hello.getUser().isEmpty() ? Protocol.DEFAULT_USER : hello.getUser();
-    boolean matches =
-        passwords.getOrDefault(user, NO_USER).matches(hello.getPassword().toByteArray());
-    if (matches && passwords.containsKey(user)) {
+    if (matches(user, hello.getPassword().toByteArray())) {
       return user;
     }
     failures.computeIfAbsent(source, it -> new Rate(GUESSES_PER_SECOND, nowNanos)).take(nowNanos);
-    throw RefusedException.denied(
-        "wrong user or password; give the client those that the server has");
+    throw wrongPassword();
   }
 
   /** One machine can use a whole IPv6 network. Sources beyond the limit count as one. */

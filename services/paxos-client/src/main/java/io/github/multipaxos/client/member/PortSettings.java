@@ -22,6 +22,7 @@ final class PortSettings {
 
   void applyTo(ClientServer.Builder<?> server) throws IOException {
     set("listen", PortSettings::address, it -> server.bind(it.getHostString()).port(it.getPort()));
+    set("http.listen", PortSettings::address, server::takeCalls);
     set("addresses", it -> it, server::clientAddresses);
     settings
         .secret("serve.password")

@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the typed requests of a node for its status port (rule SV14). A <em>plain</em> value
+ * Sends the typed requests of a node for its port for calls (rule SV14). A <em>plain</em> value
  * consists of the maps, lists and scalars of JSON. Thread-safe.
  */
 public abstract class CallSource {
@@ -46,6 +47,7 @@ public abstract class CallSource {
      * result of a query comes on the thread that has run it, so that no further one is made
      * meanwhile.
      *
+     * @param authorize gets the typed request before it is sent, and throws if it is not allowed
      * @param reserve gets the encoded size of the result at once, and throws if it has no room
      * @param threads complete a command, since the thread that applies must not wait for that
      * @param json writes the plain result, which is converted only as it is read
@@ -53,6 +55,7 @@ public abstract class CallSource {
     CompletableFuture<String> call(
         @Nullable Object request,
         Headers headers,
+        Consumer<Object> authorize,
         IntConsumer reserve,
         Executor threads,
         Function<@Nullable Object, String> json);

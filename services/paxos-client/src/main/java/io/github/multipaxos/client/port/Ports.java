@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the service of a node and its port for clients offer to the status port. Thread-safe. */
+/** What the service of a node and its port for clients offer to paxos-operations. Thread-safe. */
 public final class Ports {
 
   private final List<Supplier<Optional<Duration>>> certificates = new CopyOnWriteArrayList<>();

@@ -172,7 +172,8 @@ public final class RemoteClient {
       repeatsQueries = settings.get("client.repeat-queries", Values::bool).orElse(repeatsQueries);
       isTrusted = settings.get("trusted-network", Values::bool).orElse(isTrusted);
       Settings borrowed = settings.unread().or(settings); // A member may share the keys tls.*.
-      ClientContexts.from(borrowed).ifPresent(this::tls); // also checks the certificate's usage
+      // This also checks the certificate's usage. Each connection compares the host itself.
+      ClientContexts.from(borrowed, /* checksHost= */ false).ifPresent(this::tls);
       if (settings.has("tls.cert-file") || settings.has("tls.key-store")) {
         tls(KeyFiles.from(borrowed, "tls").orElseThrow());
       }

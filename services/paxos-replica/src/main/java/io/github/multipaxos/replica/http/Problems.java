@@ -6,16 +6,18 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.retry.Failures;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the failures of requests to HTTP, for the status port and for the Spring Boot starter. The
- * messages of the library name hosts and sessions, so only those of a refusal, and of a codec about
- * a command, are passed on. Thread-safe.
+ * Maps the failures of requests to HTTP, for the port for calls and for the Spring Boot starter.
+ * The messages of the library name hosts and sessions, so only those of a refusal, and of a codec
+ * about a command, are passed on. Thread-safe.
  */
 public final class Problems {
 
@@ -66,7 +68,7 @@ public final class Problems {
     } else if (code.equals(ErrorCodes.KEY_USED)) {
       String detail =
           "A command of the request has changed nothing, because an earlier one with its idempotency key has run. That may have been the same operation, so check what it did. Do not repeat the request.";
-      return Problem.unknown(409, code, detail);
+      return Problem.unknown(422, code, detail);
     }
     String detail =
         code.equals(ErrorCodes.RESULT_LOST) || code.equals(ErrorCodes.CODEC_FAILED)
@@ -81,6 +83,10 @@ public final class Problems {
       return Problem.refused(500, code, "The answer cannot be encoded.");
     } else if (code.equals(ErrorCodes.NOT_HELD)) {
       return Problem.refused(409, code, "A lock that the request needs is not held.");
+    } else if (refused.retryAfter().isPresent()) {
+      // With 503, a balancer would take the member for broken, and try the others.
+      long seconds = Math.max(1, secondsOf(refused.retryAfter().get()));
+      return new Problem(429, code, String.valueOf(refused.getMessage()), seconds, false);
     }
     return refused.isDenied()
         ? Problem.refused(403, code, "The cluster does not allow this request.")
@@ -122,7 +128,12 @@ public final class Problems {
   }
 
   private static Problem later(String detail, RejectedException rejected) {
-    long seconds = rejected.retryAfter().map(it -> it.plusMillis(999).toSeconds()).orElse(1L);
+    long seconds = rejected.retryAfter().map(Problems::secondsOf).orElse(1L);
     return Problem.later(rejected.code(), detail, seconds);
+  }
+
+  /** Rounds up, since an earlier repeat would fail again. */
+  private static long secondsOf(Duration pause) {
+    return Math.ceilDiv(TimeUnit.MILLISECONDS.convert(pause), 1000);
   }
 }

@@ -36,12 +36,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the calls of the status port through the client of the replica (rule SV14). */
+/** Sends calls over HTTP through the client of the replica (rule SV14). */
 public final class ReplicaCalls extends CallSource {
 
   private final PaxosNode<?, ?> node;
@@ -167,11 +168,13 @@ public final class ReplicaCalls extends CallSource {
     public CompletableFuture<String> call(
         @Nullable Object plain,
         Headers headers,
+        Consumer<Object> authorize,
         IntConsumer reserve,
         Executor threads,
         Function<@Nullable Object, String> json) {
       try {
         Object read = read(plain);
+        authorize.accept(read);
         PaxosClient<?, ?, ?> open = openClient();
         TraceHeaders caller = TraceHeaders.of(headers.traceparent(), headers.tracestate());
         CompletableFuture<?> kept =

@@ -118,7 +118,7 @@ final class ReplicaBuilder<S, C, R> implements Replica.Builder<S, C, R> {
                   new ReplicaHandle<>(
                       served, limits, main.andThen(node), host, /* migratesByItself= */ true),
               further);
-      if (settings.has("serve.listen")) {
+      if (UnusedSettings.opensClientPort(settings)) {
         ClientServer.Builder<C> server =
             ClientServer.builder(replica.endpoint()).settings(settings);
         port.forEach(it -> it.accept(server));
@@ -151,7 +151,7 @@ final class ReplicaBuilder<S, C, R> implements Replica.Builder<S, C, R> {
     if (DevelopmentSettings.isOn(settings)) {
       DevelopmentSettings.check(settings); // before the port's own check asks for TLS
     }
-    if (settings.has("serve.listen")) {
+    if (UnusedSettings.opensClientPort(settings)) {
       ClientServer.check(settings);
     } else {
       settings.refuse(

@@ -165,7 +165,9 @@ public final class ReplicaHandle<S, C, R> implements Replica<S, C, R> {
     ReplicaBuilder.requirePlace(settings);
     UnusedSettings.ofApplication(settings, log);
     settings.warn(
-        "serve.listen"::equals, "has no effect, because a witness serves no clients", log);
+        key -> key.matches("serve\\.(http\\.)?listen"),
+        "has no effect, because a witness serves no clients",
+        log);
     WitnessHost.run(name, settings, List.of(groups));
   }
 
@@ -344,18 +346,18 @@ public final class ReplicaHandle<S, C, R> implements Replica<S, C, R> {
 
   @Override
   public void close() {
-    PaxosClient<C, R, Object> open;
-    synchronized (this) {
-      isClosed = true;
-      open = client;
-    }
     try {
-      if (open != null) {
-        open.close();
-      }
       ClientServer port = server;
       if (port != null) {
-        port.close();
+        port.close(); // first, because the calls in progress need the client
+      }
+      PaxosClient<C, R, Object> open;
+      synchronized (this) {
+        isClosed = true;
+        open = client;
+      }
+      if (open != null) {
+        open.close();
       }
     } finally {
       if (host == null) {

@@ -71,7 +71,7 @@ final class BankProcess {
     return request ->
         switch (request.verb()) {
           case "open" -> open(replica.client());
-          case "http" -> Line.of("http").with("port", HttpCalls.serve(replica.node()));
+          case "http" -> Line.of("http").with("port", HttpCalls.serve(replica.endpoint()));
           case "sums" -> replica.read(BankProcess::sums).join();
           default -> loads.answer(request);
         };

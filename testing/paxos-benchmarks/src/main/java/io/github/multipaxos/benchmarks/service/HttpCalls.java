@@ -2,12 +2,12 @@ package io.github.multipaxos.benchmarks.service;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.benchmarks.system.Driver;
 import io.github.multipaxos.benchmarks.system.Workload;
-import io.github.multipaxos.operations.OperationsOptions;
-import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.testkit.process.Answers;
+import io.github.multipaxos.text.Settings;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +19,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -42,12 +43,11 @@ final class HttpCalls {
     reader.start();
   }
 
-  /** Opens a status port that takes calls until the process ends, and returns its number. */
-  static int serve(PaxosNode<?, ?> node) {
+  /** Opens a port for calls until the process ends, and returns its number. */
+  static int serve(Endpoint<?, ?, ?> endpoint) {
     try {
-      OperationsServer server = OperationsServer.start(node, OperationsOptions.onPort(0));
-      server.allowCalls();
-      return server.page().getPort();
+      Settings settings = Settings.of(Map.of("serve.http.listen", "127.0.0.1:0"));
+      return ClientServer.builder(endpoint).settings(settings).start().port();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -38,28 +38,23 @@ class CallCommandTest {
   private static final String TOP_UP = "{\"tenant\":\"acme\",\"credit\":2.50}";
 
   private final int port = Loopback.freePort();
+  private final int statusPort = Loopback.freePort();
   private Replica<State, Request, Object> replica;
 
   @BeforeAll
   void start(@TempDir Path data) throws IOException {
-    replica = startOn(port, data, /* takesCalls= */ true);
-  }
-
-  private static Replica<State, Request, Object> startOn(int port, Path data, boolean takesCalls)
-      throws IOException {
     Map<String, Object> settings =
         Map.of(
             "development",
             true,
             "data",
             data,
-            "status.listen",
+            "serve.http.listen",
             "127.0.0.1:" + port,
-            "status.calls",
-            takesCalls);
-    var started = Replica.start(new Credits(), Settings.of(settings));
-    started.whenReady().join();
-    return started;
+            "status.listen",
+            "127.0.0.1:" + statusPort);
+    replica = Replica.start(new Credits(), Settings.of(settings));
+    replica.whenReady().join();
   }
 
   @AfterAll
@@ -76,14 +71,18 @@ class CallCommandTest {
     return paxosOn(port, exitCode, words);
   }
 
-  /** Returns the output, or after a failure the errors. */
   private static String paxosOn(int port, int exitCode, String... words) {
+    return paxosOn("127.0.0.1:" + port, exitCode, words);
+  }
+
+  /** Returns the output, or after a failure the errors. */
+  static String paxosOn(String endpoint, int exitCode, String... words) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code =
         FileCommands.execute(
             Commands.paxos().setOut(new PrintWriter(out)).setErr(new PrintWriter(err)),
-            Stream.concat(Stream.of(words), Stream.of("--endpoint", "127.0.0.1:" + port))
+            Stream.concat(Stream.of(words), Stream.of("--endpoint", endpoint))
                 .toArray(String[]::new));
     assertThat(code).as(() -> out + " " + err).isEqualTo(exitCode);
     assertThat((code == 0 ? err : out).toString()).isEmpty();
@@ -147,11 +146,10 @@ class CallCommandTest {
   }
 
   @Test
-  void namesTheSettingThatAMemberLacks(@TempDir Path data) throws IOException {
-    int other = Loopback.freePort();
-    try (var member = startOn(other, data, /* takesCalls= */ false)) {
-      assertThat(member.whenReady()).isDone();
-      assertThat(paxosOn(other, 77, "call", "Clear")).contains("status.calls=true");
-    }
+  void namesTheSettingOrTheGroupThatIsMeant() {
+    assertThat(paxosOn(statusPort, 64, "call", "Clear")).contains("serve.http.listen");
+    assertThat(paxosOn(Loopback.freePort(), 69, "requests")).contains("serve.http.listen");
+    assertThat(paxos(64, "call", "Clear", "--group", "eu")).contains("one of these: main");
+    paxos(0, "call", "Clear", "--group", "Main");
   }
 }

@@ -13,7 +13,7 @@ import java.net.Socket;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One connection to a status port. A socket can send any header, also {@code Host}. */
+/** One connection to a port for calls. A socket can send any header, also {@code Host}. */
 final class Caller implements AutoCloseable {
 
   /** An answer, whose body has apostrophes in place of quotation marks. */

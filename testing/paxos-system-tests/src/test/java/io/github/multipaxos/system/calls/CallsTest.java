@@ -42,7 +42,7 @@ class CallsTest {
   @BeforeAll
   void start(@TempDir Path data) throws IOException {
     Map<String, Object> settings =
-        Map.of("development", true, "data", data, "status.listen", "127.0.0.1:" + port);
+        Map.of("development", true, "data", data, "serve.http.listen", "127.0.0.1:" + port);
     replica = Replica.start(new Credits(), Settings.of(settings));
     replica.whenReady().join();
   }
@@ -71,7 +71,7 @@ class CallsTest {
   void theSameJsonIsNeverCalledAnotherCommand() throws IOException {
     caller.call("Draw", "{}", KEY + "draw").result();
 
-    caller.call("Draw", "{}", KEY + "draw").problem(409, "KEY_USED", true);
+    caller.call("Draw", "{}", KEY + "draw").problem(422, "KEY_USED", true);
   }
 
   /** Sends a request after which the port closes the connection. */
@@ -121,8 +121,8 @@ class CallsTest {
     assertThat(caller.call("TopUp", TOP_UP, "idempotency-key: Å").result()).isEqualTo("5.00");
     assertThat(replica.client().call(topUp, CallOptions.defaults().withKey("Å", DAY)).join())
         .isEqualTo("5.00");
-    caller.call("TopUp", "{'tenant':'b','credit':1}", KEY + "Å").problem(409, "KEY_USED", true);
-    caller.call("Clear", "", KEY + "Å").problem(409, "KEY_USED", true);
+    caller.call("TopUp", "{'tenant':'b','credit':1}", KEY + "Å").problem(422, "KEY_USED", true);
+    caller.call("Clear", "", KEY + "Å").problem(422, "KEY_USED", true);
     assertThat(balances()).isEqualTo("{'acme':5.00}");
   }
 
@@ -158,6 +158,7 @@ class CallsTest {
         List.of(
             List.of(KEY + "secret1", KEY + "secret2"),
             List.of(KEY + "\"secret1\", \"secret2\""),
+            List.of(KEY + "secret1, secret1"),
             List.of(KEY + "%\"secret%f\""),
             List.of(KEY),
             List.of("X-Idempotency-Key: secret"),
@@ -198,6 +199,7 @@ class CallsTest {
         .send(Caller.post("/groups/x/requests/TopUp", TOP_UP))
         .read()
         .problem(404, "NO_GROUP", false);
+    caller.send(Caller.post("/request/TopUp", TOP_UP)).read().problem(404, "INVALID", false);
     caller.ask("GET /requests/Clear").problem(405, "INVALID", false);
     caller.ask("DELETE /requests/Clear").problem(405, "INVALID", false);
     caller.ask("POST /requests").problem(405, "INVALID", false);
@@ -219,6 +221,18 @@ class CallsTest {
     assertThat(caller.call("Read", "{'length':2000000}").result()).hasSizeGreaterThan(2_000_000);
     caller.call("Write", "{'length':-1}").problem(504, "CODEC_FAILED", true);
     caller.call("Read", "{'length':-1}").problem(500, "CODEC_FAILED", false);
+  }
+
+  @Test
+  void aRefusalWithAPauseAsksForARepeatAndKeepsItsKeyFree() throws IOException {
+    String json = "{'tenant':'waits','credit':1}";
+    Answer early = caller.call("TopUp", json, KEY + "\"a, b\"");
+
+    assertThat(early.problem(429, "TOO_EARLY", false)).contains("others go first");
+    assertThat(early.head()).contains("Retry-After: 7\r\n");
+    assertThat(caller.call("TopUp", "{'tenant':'a','credit':0}").head()).doesNotContain("Retry");
+    caller.call("TopUp", TOP_UP).result();
+    caller.call("TopUp", json, KEY + "\"a, b\"").result();
   }
 
   @Test
@@ -286,7 +300,7 @@ class CallsTest {
 
   @Test
   void aCallerLearnsThatItsRequestIsTooLargeHoweverItSendsIt() throws IOException {
-    String spaces = " ".repeat(8 << 20);
+    String spaces = " ".repeat(24 << 20);
     String line = "POST /requests/TopUp";
     String chunked = Caller.head(line, JSON, "Transfer-Encoding: chunked");
 
@@ -294,7 +308,7 @@ class CallsTest {
         List.of(
             Caller.post("/requests/TopUp", TOP_UP + spaces.substring(0, 128 << 10)),
             Caller.post("/requests/TopUp", TOP_UP + spaces),
-            chunked + "800000\r\n" + spaces + "\r\n0\r\n\r\n",
+            chunked + "1800000\r\n" + spaces + "\r\n0\r\n\r\n",
             Caller.head(line, JSON, "Content-Length: 200000", "Expect: 100-continue"),
             Caller.head(line, JSON, "Content-Length: 99000000000"))) {
       assertThat(last(request).problem(413, "TOO_LARGE", false)).contains("128 KiB");

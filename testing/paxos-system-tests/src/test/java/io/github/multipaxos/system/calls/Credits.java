@@ -10,6 +10,7 @@ import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.text.Settings;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,10 @@ final class Credits extends TableMachine<Credits.State, Credits.Request, Object>
         throw new RefusedException("a credit is positive").withCode("NOT_POSITIVE");
       } else if (tenant.equals("bug")) {
         throw new IllegalStateException("a secret");
+      } else if (tenant.equals("waits") && machine.state().credits().isEmpty()) {
+        throw new RefusedException("others go first")
+            .withCode("TOO_EARLY")
+            .withRetryAfter(Duration.ofMillis(6001));
       }
       return machine.state().credits().merge(tenant, credit, BigDecimal::add);
     }

@@ -31,7 +31,7 @@ class KilledLeadersTest {
   private static final int SCRIPTS = 8;
 
   private final String members = Loopback.members(3).toString();
-  private final List<Integer> ports = Stream.generate(Loopback::freePort).limit(3).toList();
+  private final List<Integer> ports = Stream.generate(Loopback::freePort).limit(6).toList();
   private final ConcurrentHashMap<Integer, Child> processes = new ConcurrentHashMap<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicInteger credited = new AtomicInteger();
@@ -51,16 +51,18 @@ class KilledLeadersTest {
         Jvm.small(96)
             .main(Credits.class)
             .add("id=" + id, "members=" + members, "data=" + directory.resolve("data-" + id))
-            .add("segment-bytes=1m", "status.calls=true", "status.listen=127.0.0.1:" + port(id));
+            .add("segment-bytes=1m", "serve.http.listen=127.0.0.1:" + port(id))
+            .add("status.listen=127.0.0.1:" + port(3 + id));
     processes.put(id, member.start(Files.createTempFile(directory, "member-" + id, ".log")));
   }
 
+  /** The ports for calls come first, and then the status ports. */
   private int port(int id) {
     return ports.get(id - 1);
   }
 
   private String get(int id, String path) {
-    try (Caller caller = new Caller(port(id))) {
+    try (Caller caller = new Caller(port(3 + id))) {
       return caller.ask("GET " + path).body();
     } catch (IOException e) {
       return "";

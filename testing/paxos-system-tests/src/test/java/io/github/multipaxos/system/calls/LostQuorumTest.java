@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LostQuorumTest {
   private final String members = Loopback.members(2).toString();
   private final int port = Loopback.freePort();
+  private final int statusPort = Loopback.freePort();
   private final List<AutoCloseable> open = new ArrayList<>();
 
   @TempDir Path data;
@@ -46,7 +47,12 @@ class LostQuorumTest {
                 "segment-bytes",
                 "1m"));
     Settings status =
-        Settings.of(Map.of("status.listen", "127.0.0.1:" + port, "status.calls", true));
+        Settings.of(
+            Map.of(
+                "status.listen",
+                "127.0.0.1:" + statusPort,
+                "serve.http.listen",
+                "127.0.0.1:" + port));
     var replica = Replica.start(new Credits(), id == 1 ? own.or(status) : own);
     open.add(replica);
     return replica;
@@ -75,7 +81,7 @@ class LostQuorumTest {
     for (int number = 0; number < 300; number++) {
       callers.add(connect().send(topUp(number)));
       connect().send(topUp(-1).replace("}", "")); // Its body never ends.
-      try (Caller probe = new Caller(port)) {
+      try (Caller probe = new Caller(statusPort)) {
         assertThat(probe.ask("GET /live").status()).isEqualTo(200);
       }
     }

@@ -204,8 +204,19 @@ class DocumentedNamesTest {
 
   private void addRoutes(Path data) throws Exception {
     String address = "127.0.0.1:" + Loopback.freePort();
+    String ofCalls = "127.0.0.1:" + Loopback.freePort();
     var settings =
-        Map.of("development", true, "data", data, "status.listen", address, "status.changes", true);
+        Map.of(
+            "development",
+            true,
+            "data",
+            data,
+            "status.listen",
+            address,
+            "status.changes",
+            true,
+            "serve.http.listen",
+            ofCalls);
     HttpClient client = HttpClient.newHttpClient();
     try (var replica = Replica.start(new Rows(), Settings.of(settings))) {
       replica.whenReady().join();
@@ -220,7 +231,7 @@ class DocumentedNamesTest {
                 .split(" ", 2);
         boolean isCall = words[1].startsWith("/requests");
         var request =
-            HttpRequest.newBuilder(URI.create("http://" + address + words[1]))
+            HttpRequest.newBuilder(URI.create("http://" + (isCall ? ofCalls : address) + words[1]))
                 .header("Content-Type", isCall ? "application/json" : "application/x-paxos")
                 .method(words[0], BodyPublishers.ofString(bodyOf(route)));
         int status = client.send(request.build(), BodyHandlers.discarding()).statusCode();

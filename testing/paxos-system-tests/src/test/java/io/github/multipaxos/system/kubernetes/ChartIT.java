@@ -185,6 +185,21 @@ class ChartIT {
   }
 
   @Test
+  void takesCallsWithThePasswordOfTheClientsUnlessTheApplicationSecuresThem() {
+    String env = "pod.containers[application].env[PAXOS_SERVE_";
+    String values = "program=application,calls=true";
+
+    assertThat(fields(values))
+        .containsEntry(env + "HTTP_LISTEN].value", "0.0.0.0:8082")
+        .containsEntry(env + "TLS_CERT_FILE].value", "/tls/tls.crt")
+        .containsEntry(env + "PASSWORD].valueFrom.secretKeyRef.key", "clients");
+    assertThat(fields(values + ",env.PAXOS_SERVE_TRUSTED_NETWORK=true").keySet())
+        .noneMatch(it -> it.startsWith(env + "TLS") || it.startsWith(env + "PASSWORD"));
+    assertThat(render("--set=" + values).orFail())
+        .containsPattern("(?s)name: kv-clients.*port: 8082\\s+targetPort: calls");
+  }
+
+  @Test
   void takesAnAffinityAlsoWhereMachinesMayBeShared() {
     assertThat(fields("spread.machines=preferred,affinity.nodeAffinity.some=term"))
         .containsEntry("pod.affinity", "{nodeAffinity={some=term}}");
@@ -232,6 +247,7 @@ class ChartIT {
     "replicas=16, replicas",
     "program=redis, coordination-server",
     "port=7001, choose another port",
+    "calls=true, set program=application",
     "address=db-{}.db:7001, must begin with kv-{}.kv",
     "env.PAXOS_DATA=/elsewhere, is set by the chart",
     "pod.volumes=none, is set by the chart",
