@@ -197,7 +197,7 @@ class OperationsServerTest {
   void changesNothingAndServesNoOtherFiles() throws Exception {
     try (OperationsServer server = serve()) {
       HttpRequest post =
-          HttpRequest.newBuilder(server.page().resolve("status"))
+          HttpRequest.newBuilder(server.page().resolve("snapshot"))
               .POST(BodyPublishers.ofString("x"))
               .build();
 
@@ -291,13 +291,11 @@ class OperationsServerTest {
       byte[] part = new byte[64 << 10];
       Arrays.fill(part, (byte) 'x');
 
-      assertThatThrownBy(
-              () -> {
-                for (int i = 0; i < 1024; i++) {
-                  huge.getOutputStream().write(part);
-                }
-              })
-          .isInstanceOf(IOException.class);
+      for (int i = 0; i < 1024; i++) {
+        huge.getOutputStream().write(part);
+      }
+
+      assertThat(huge.getInputStream().readAllBytes()).asString().startsWith("HTTP/1.1 413");
       assertThat(isLive(server)).isTrue();
     }
   }
