@@ -33,6 +33,10 @@
       <artifactId>paxos-log</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-replica</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -45,11 +49,6 @@
     <dependency>
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.github.multipaxos</groupId>
-      <artifactId>paxos-replica</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -147,8 +146,10 @@
                   <include>io.github.multipaxos:paxos-commit</include>
                   <include>io.github.multipaxos:paxos-coordination</include>
                   <include>io.github.multipaxos:paxos-core</include>
+                  <include>io.github.multipaxos:paxos-host</include>
                   <include>io.github.multipaxos:paxos-log</include>
                   <include>io.github.multipaxos:paxos-operations</include>
+                  <include>io.github.multipaxos:paxos-replica</include>
                   <include>io.github.multipaxos:paxos-transport-netty</include>
                   <include>io.netty:*</include>
                   <include>info.picocli:picocli</include>

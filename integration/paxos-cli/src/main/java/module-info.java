@@ -6,6 +6,7 @@ module io.github.multipaxos.cli {
   requires io.github.multipaxos.commit;
   requires io.github.multipaxos.log;
   requires io.github.multipaxos.operations;
+  requires io.github.multipaxos.replica;
   requires io.netty.common;
   requires java.net.http;
   requires org.slf4j;

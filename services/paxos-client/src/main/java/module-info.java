@@ -19,6 +19,7 @@ module io.github.multipaxos.client {
       io.github.multipaxos.replica;
   exports io.github.multipaxos.client.member;
   exports io.github.multipaxos.client.port to
+      io.github.multipaxos.cli,
       io.github.multipaxos.operations,
       io.github.multipaxos.replica,
       io.github.multipaxos.spring;

@@ -11,6 +11,7 @@ module io.github.multipaxos.replica {
 
   exports io.github.multipaxos.replica;
   exports io.github.multipaxos.replica.http to
+      io.github.multipaxos.cli,
       io.github.multipaxos.spring;
   exports io.github.multipaxos.table.heap to
       io.github.multipaxos.tables.rocksdb;

@@ -15,7 +15,7 @@ with open(sys.argv[2], encoding="utf-8") as file:
 example = body["content"]["application/json"]["example"]
 # An example knows nothing of what a converter accepts.
 example["value"]["own"]["currency"] = "EUR"
-example["value"]["maps"]["byConverted"] = {"EUR": 2.5}
+example["value"]["maps"]["byConverted"] = {"EUR": "2.50"}
 
 api = service.RequestsApi(service.ApiClient(service.Configuration(host=sys.argv[3])))
 request = service.Echo.from_dict(example)

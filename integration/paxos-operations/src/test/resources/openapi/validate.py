@@ -50,7 +50,7 @@ with open(sys.argv[2], encoding="utf-8") as file:
             wrong += errors(operation["responses"]["200"]["content"], answer)
         else:
             assert wrong, f"the schema allows {request}, which the port refuses"
-            wrong = errors(components["responses"]["Failure"]["content"], answer)
+            wrong = errors(components["responses"]["Refused"]["content"], answer)
         assert not wrong, wrong[0]
         count += 1
 print(f"the document and {count} calls are valid")

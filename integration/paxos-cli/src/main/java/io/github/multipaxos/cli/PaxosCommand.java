@@ -117,6 +117,7 @@ public final class PaxosCommand implements Callable<Integer> {
             .addSubcommand(new ScanCommand())
             .addSubcommand(new RequestsCommand())
             .addSubcommand(new CallCommand())
+            .addSubcommand(new OpenApiCommand())
             .addSubcommand(new MembersCommand())
             .addSubcommand(new LeadershipTransferCommand())
             .addSubcommand(new SnapshotCommand())

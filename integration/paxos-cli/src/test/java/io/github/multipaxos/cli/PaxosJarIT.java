@@ -13,6 +13,7 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.Loopback;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -158,6 +160,26 @@ class PaxosJarIT {
     } finally {
       member.stop(0);
     }
+  }
+
+  @Test
+  void describesAServiceFromItsJars() throws IOException {
+    String jar = directory.resolve("service.jar").toString();
+    ToolProvider.findFirst("jar")
+        .orElseThrow()
+        .run(
+            System.out,
+            System.err,
+            "cf",
+            jar,
+            "-C",
+            "target/test-classes",
+            "io/github/multipaxos/cli");
+    String machine = OpenApiCommandTest.Converting.class.getName();
+
+    assertThat(run("openapi", machine, "--class-path=" + directory + File.separator + "*"))
+        .isZero();
+    assertThat(process.output()).contains("\"/requests/Pay\"");
   }
 
   @Test

@@ -278,7 +278,7 @@ class ReportsTest {
             .orElseThrow()
             .group(1);
 
-    assertThat(member.paxos(line.replace("'", "").split(" "))).containsExactly("1");
+    assertThat(member.paxos(line.replace("'", "").split(" "))).containsExactly("'1'");
     assertThat(csv("get credits acme")).isEqualTo(lines("key,value", "acme,12.50"));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.cbor.StateExaminer;
+import io.github.multipaxos.replica.http.ReplicaCalls;
 import io.github.multipaxos.table.format.PlainType;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,11 +91,45 @@ class EchoTest {
   }
 
   @Test
+  void anOperationHasASummaryAndItsStatuses() throws Exception {
+    String document = service.get("/requests/openapi.json");
+
+    assertThat(at(document, "paths", "/requests/Echo", "post", "summary"))
+        .isEqualTo("The command Echo");
+    assertThat(namesAt(document, "paths", "/requests/Echo", "post", "responses"))
+        .containsExactly("200", "422", "429", "4XX", "503", "5XX");
+    assertThat(namesAt(document, "paths", "/requests/Mirror", "post", "responses"))
+        .containsExactly("200", "429", "4XX", "503", "5XX");
+    for (String name : List.of("Paused", "Unavailable")) {
+      assertThat(namesAt(document, "components", "responses", name, "headers"))
+          .containsExactly("Retry-After");
+    }
+  }
+
+  @Test
+  void onlyWhatNoResultContainsForbidsAdditions() throws Exception {
+    String document = service.get("/requests/openapi.json");
+
+    assertThat(namesAt(document, "components", "schemas"))
+        .filteredOn(
+            it ->
+                textAt(document, "components", "schemas", it)
+                    .contains("'additionalProperties':false"))
+        .containsExactly("Echo", "Mirror");
+  }
+
+  @Test
   void theDocumentHasTheFieldsOfAProblem() throws Exception {
     String document = service.get("/requests/openapi.json");
 
     assertThat(namesAt(document, "components", "schemas", "Problem", "properties"))
         .containsExactlyInAnyOrderElementsOf(namesAt(service.call("Echo", "{}", 400)));
+  }
+
+  @Test
+  void theClassOfTheMachineGivesTheDocumentThatAMemberServes() throws Exception {
+    assertThat(OpenApi.documentOf(ReplicaCalls.of(EchoService.Machine.class), ""))
+        .isEqualTo(service.get("/requests/openapi.json") + "\n");
   }
 
   @Test

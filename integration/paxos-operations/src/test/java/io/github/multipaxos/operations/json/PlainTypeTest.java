@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.codec.DefaultValue;
 import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.codec.cbor.StateExaminer;
 import io.github.multipaxos.operations.json.EveryType.Circle;
@@ -22,6 +23,7 @@ import io.github.multipaxos.table.format.PlainSchemas;
 import io.github.multipaxos.table.format.PlainType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -73,12 +75,23 @@ class PlainTypeTest {
       delimiter = '|',
       textBlock =
           """
-          exact          | 2.50                         | 2.50
-          exact          | 1e-8                         | 0.00000001
-          exact          | -0.00                        | 0.00
-          exact          | 1e3                          | 1E+3
+          exact          | 2.50                         | "2.50"
+          exact          | "150000.010"                 | "150000.010"
+          exact          | 1e-8                         | "0.00000001"
+          exact          | "0E-8"                       | "0.00000000"
+          exact          | -0.00                        | "0.00"
+          exact          | 1e3                          | "1E+3"
+          exact          | "1e-01000"                   | "1E-1000"
           medium         | 2.0                          | 2
-          large          | 9007199254740993             | 9007199254740993
+          medium         | "-2"                         | -2
+          year           | "2030"                       | 2030
+          large          | 9007199254740993             | "9007199254740993"
+          large          | "-9223372036854775808"       | "-9223372036854775808"
+          huge           | 18446744073709551617         | "18446744073709551617"
+          huge           | "1e3"                        | "1000"
+          tokens         | 7                            | "7"
+          twice          | "0.1"                        | 0.1
+          twice          | "-0"                         | -0.0
           twice          | 0.10000000000000001          | 0.1
           twice          | 5e-324                       | 4.9E-324
           twice          | -0                           | -0.0
@@ -90,8 +103,8 @@ class PlainTypeTest {
           duration       | "P1DT0.5S"                   | "PT24H0.5S"
           enumSet        | ["GREEN","RED"]              | ["RED","GREEN"]
           byNumber       | {"-7":"a"}                   | {"-7":"a"}
-          byConverted    | {"EUR":2.50}                 | {"EUR":2.50}
-          byDecimal      | [{"value":true,"key":1.0}]   | [{"key":1.0,"value":true}]
+          byConverted    | {"EUR":2.50}                 | {"EUR":"2.50"}
+          byDecimal      | [{"value":true,"key":1.0}]   | [{"key":"1.0","value":true}]
           point          | null                         | null
           point          | {"y":2,"x":1}                | {"x":1,"y":2}
           nothing        | null                         | null
@@ -113,7 +126,22 @@ class PlainTypeTest {
           """
           flag        | "true"                  | $: found a string; send true or false
           medium      | 2.5                     | $: the number has a fraction; send an integer
-          medium      | "2"                     | $: found a string; send an integer, without quotes
+          medium      | "2.5"                   | $: the number has a fraction; send an integer
+          medium      | true                    | $: found a boolean; send an integer
+          large       | "9223372036854775808"   | $: the number does not fit
+          large       | "0x10"                  | $: the string is no number of JSON; send an integer without
+          twice       | "9007199254740993"      | $: a double would round the number
+          twice       | "1d"                    | $: the string is no number
+          exact       | "1,50"                  | $: the string is no number of JSON; send a number without
+          exact       | ""                      | $: the string is no number
+          exact       | " 1"                    | $: the string is no number
+          exact       | "1\\n"                  | $: the string is no number
+          exact       | "+1"                    | $: the string is no number
+          exact       | "01"                    | $: the string is no number
+          exact       | ".5"                    | $: the string is no number
+          exact       | "\\u0661"               | $: the string is no number
+          exact       | "1e1001"                | $: the exponent is too large
+          huge        | "1e99999999999999999999" | $: the exponent is too large
           medium      | 2147483648              | $: the number does not fit; send an integer from -2147483648 to
           medium      | null                    | $: found null; send a value
           tiny        | -129                    | $: the number does not fit
@@ -123,7 +151,7 @@ class PlainTypeTest {
           twice       | 1e-400                  | $: a double would round the number
           twice       | 1e309                   | $: the number is too large for a double
           single      | 0.123456789             | $: a float would round the number
-          exact       | "NaN"                   | $: found a string
+          exact       | "NaN"                   | $: the string is no number
           text        | 7                       | $: found a number; send a string
           text        | "\\ud83d"               | $: the string has half of a surrogate pair
           letter      | "ab"                    | $: the string is not valid here; send one character
@@ -162,6 +190,35 @@ class PlainTypeTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read(typeOf(component), sent))
         .withMessageStartingWith(message);
+  }
+
+  @Test
+  void aNumberInQuotesHasTheLimitOfOneWithout() {
+    String longest = '"' + "7".repeat(PlainJson.MAX_NUMBER) + '"';
+
+    assertThat(write(typeOf("huge"), read(typeOf("huge"), longest))).isEqualTo(longest);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(typeOf("huge"), longest.replaceFirst("7", "77")))
+        .withMessageStartingWith("$: the number has more than 1000 characters");
+  }
+
+  record Amounts(
+      @DefaultValue("7") long id,
+      BigInteger huge,
+      @DefaultValue("2.50") BigDecimal exact,
+      @DefaultValue("NaN") double score) {}
+
+  @Test
+  void theSchemaOfANumberThatADoubleCannotHoldIsAString() {
+    PlainSchemas named = new PlainSchemas(List.of());
+    var _ = plain(Amounts.class).schema(named);
+
+    assertThat(PlainJson.write(named.byName()).replace('"', '\''))
+        .contains(
+            "'id':{'type':'string','format':'int64','default':'7'}",
+            "'huge':{'type':'string','description':'An integer of any size.'}",
+            "'exact':{'type':'string','description':'A decimal number, such as 2.50.','default':'2.50'}")
+        .doesNotContain("'default':'NaN'");
   }
 
   @Test
@@ -284,12 +341,13 @@ class PlainTypeTest {
       assertThat(read(type, PlainJson.write(type.example()))).isInstanceOf(each);
     }
     assertThat(PlainJson.write(plain(Circle.class).example()))
-        .isEqualTo("{\"type\":\"text\",\"radius\":2.50}");
+        .isEqualTo("{\"type\":\"text\",\"radius\":\"2.50\"}");
   }
 
   @Test
   void eachTypeHasOneSchemaWithANameOfItsOwn() {
     PlainSchemas named = new PlainSchemas(List.of("Problem"));
+    named.endResults();
 
     assertThat(plain(Point.class).schema(named))
         .isEqualTo(Map.of("$ref", "#/components/schemas/Point"));

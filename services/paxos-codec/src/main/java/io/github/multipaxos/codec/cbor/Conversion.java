@@ -96,7 +96,7 @@ public final class Conversion<T> implements Converter<T> {
 
       @Override
       public JsonShape json(JsonShapes shapes) {
-        if (shapes.isMasking() && Secrets.areInClass(type)) {
+        if (shapes.isForRows() && Secrets.areInClass(type)) {
           return JsonMasked.SECRET;
         }
         return new JsonConverted(

@@ -121,7 +121,7 @@ record JsonMap(MapType type, JsonSlot key, JsonSlot value) implements JsonShape 
     if (!isObject()) {
       Map<String, Object> fields =
           JsonShape.object(KEY, key.schema(named), VALUE, value.schema(named));
-      return JsonShape.object("type", "array", "items", JsonRecord.schemaOf(fields, ENTRY));
+      return JsonShape.object("type", "array", "items", JsonRecord.schemaOf(fields, ENTRY, named));
     }
     Map<String, Object> schema =
         JsonShape.object("type", "object", "additionalProperties", value.schema(named));

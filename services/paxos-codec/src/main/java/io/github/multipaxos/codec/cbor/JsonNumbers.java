@@ -7,20 +7,40 @@ import java.time.Year;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The scalar types that are numbers in plain JSON. */
+/**
+ * The numbers of plain JSON. Each is read with or without quotes. Those that a double cannot hold
+ * are written in quotes, because generated clients would round them.
+ */
 final class JsonNumbers {
 
-  /** Beyond the limits of the parser. Calculating with a far larger scale would take minutes. */
-  private static final int MAX_SCALE = 2000;
+  /**
+   * The most characters of a number, and its largest exponent, as in the parser. Calculating with a
+   * far larger number would take minutes.
+   */
+  private static final int LIMIT = 1000;
+
+  /** Up to so many decimal places, a decimal is written without an exponent. */
+  private static final int MAX_PLAIN_SCALE = 100;
+
+  /** A number of RFC 8259. The group is its exponent. */
+  private static final Pattern NUMBER =
+      Pattern.compile("-?(?:0|[1-9][0-9]*+)(?:\\.[0-9]++)?(?:[eE][+-]?([0-9]++))?");
+
+  private static final String TOO_LARGE =
+      "the exponent is too large; send a number of ordinary size";
 
   private static final List<String> NOT_FINITE = List.of("NaN", "Infinity", "-Infinity");
 
-  private static final Map<Class<?>, JsonShape> ALL = new HashMap<>();
+  private static final Map<Class<?>, JsonScalar> BARE = new HashMap<>();
+  private static final Map<Class<?>, JsonScalar> QUOTED = new HashMap<>();
 
   static {
     addInteger(Byte.class, Byte.MIN_VALUE, Byte.MAX_VALUE, it -> (byte) it, it -> it, 1);
@@ -29,11 +49,11 @@ final class JsonNumbers {
     addInteger(Long.class, Long.MIN_VALUE, Long.MAX_VALUE, it -> it, it -> it, 1);
     addInteger(
         Year.class, Year.MIN_VALUE, Year.MAX_VALUE, it -> Year.of((int) it), Year::getValue, 2030);
-    ALL.put(
+    BARE.put(
         BigInteger.class,
         new JsonScalar(
             value -> value, JsonNumbers::integer, Map.of("type", "integer"), 1L, AsName.DIGITS));
-    ALL.put(
+    BARE.put(
         BigDecimal.class,
         new JsonScalar(
             value -> value,
@@ -43,13 +63,36 @@ final class JsonNumbers {
             AsName.NEVER));
     addBinary(Double.class, "double", Double::valueOf);
     addBinary(Float.class, "float", Float::valueOf);
+    addQuoted(Long.class, "format", "int64");
+    addQuoted(BigInteger.class, "description", "An integer of any size.");
+    // With the format decimal or number, OpenAPI Generator makes a float64 of it in Go.
+    addQuoted(BigDecimal.class, "description", "A decimal number, such as 2.50.");
   }
 
   private JsonNumbers() {}
 
   /** Returns the shape of a class, or null if its values are no numbers. */
-  static @Nullable JsonShape of(Class<?> type) {
-    return ALL.get(type);
+  static @Nullable JsonShape of(Class<?> type, boolean mayQuote) {
+    return (mayQuote && QUOTED.containsKey(type) ? QUOTED : BARE).get(type);
+  }
+
+  private static void addQuoted(Class<?> type, String keyword, String value) {
+    JsonScalar bare = Objects.requireNonNull(BARE.get(type));
+    QUOTED.put(
+        type,
+        new JsonScalar(
+            JsonNumbers::textOf,
+            bare.reader(),
+            JsonShape.object("type", "string", keyword, value),
+            String.valueOf(bare.sample()),
+            bare.asName()));
+  }
+
+  /** A negative scale survives only in an exponent. */
+  private static String textOf(Object number) {
+    return number instanceof BigDecimal it && it.scale() >= 0 && it.scale() <= MAX_PLAIN_SCALE
+        ? it.toPlainString()
+        : number.toString();
   }
 
   private static <T> void addInteger(
@@ -59,7 +102,7 @@ final class JsonNumbers {
     if (max < Integer.MAX_VALUE) {
       schema.putAll(JsonShape.object("minimum", min, "maximum", max));
     }
-    ALL.put(
+    BARE.put(
         type,
         new JsonScalar(
             value -> to.applyAsLong(type.cast(value)),
@@ -86,18 +129,36 @@ final class JsonNumbers {
   }
 
   private static BigDecimal exact(Object tree, String wanted, JsonPath path) {
-    if (!(tree instanceof Number)) {
-      throw path.expected(tree instanceof String ? wanted + ", without quotes" : wanted, tree);
+    if (tree instanceof String text) {
+      checkQuoted(text, wanted, path);
+    } else if (!(tree instanceof Number)) {
+      throw path.expected(wanted, tree);
     }
     BigDecimal number = tree instanceof BigDecimal it ? it : new BigDecimal(tree.toString());
-    if (number.scale() > MAX_SCALE || number.scale() < -MAX_SCALE) {
-      throw path.refusal("the exponent is too large; send a number of ordinary size");
+    if (number.scale() > 2 * LIMIT || number.scale() < -2 * LIMIT) {
+      throw path.refusal(TOO_LARGE);
     }
     return number;
   }
 
+  /** Takes between quotes what the parser takes without them. */
+  private static void checkQuoted(String text, String wanted, JsonPath path) {
+    if (text.length() > LIMIT) {
+      throw path.refusal("the number has more than " + LIMIT + " characters; send a shorter one");
+    }
+    Matcher number = NUMBER.matcher(text);
+    if (!number.matches()) {
+      throw path.refusal(
+          "the string is no number of JSON; send "
+              + wanted
+              + " without spaces, commas, a plus or leading zeros");
+    } else if (number.group(1) != null && Double.parseDouble(number.group(1)) > LIMIT) {
+      throw path.refusal(TOO_LARGE);
+    }
+  }
+
   private static void addBinary(Class<?> type, String name, Function<String, Number> parser) {
-    ALL.put(
+    BARE.put(
         type,
         new JsonScalar(
             value -> Double.isFinite(((Number) value).doubleValue()) ? value : value.toString(),

@@ -53,7 +53,7 @@ final class JsonRecord implements JsonShape {
 
   static JsonSlot slotOf(RecordField field, JsonShapes shapes) {
     return new JsonSlot(
-        field.isSecret() && shapes.isMasking() ? JsonMasked.SECRET : shapes.of(field.type()),
+        field.isSecret() && shapes.isForRows() ? JsonMasked.SECRET : shapes.of(field.type()),
         field.optional() != null || field.element().isDeclared());
   }
 
@@ -118,7 +118,8 @@ final class JsonRecord implements JsonShape {
       if (part.byDefault() != null) {
         Object tree = part.slot().shape().write(part.byDefault(), JsonPath.ROOT);
         // The text of NaN would not fit the schema of a number.
-        if (!(part.byDefault() instanceof Number && tree instanceof String)) {
+        if (!(tree instanceof String
+            && "number".equals(part.slot().shape().schema(named).get("type")))) {
           schema.put("default", tree);
         }
       } else if (part.isRequired()) {
@@ -126,16 +127,22 @@ final class JsonRecord implements JsonShape {
       }
       properties.put(part.name(), schema);
     }
-    return schemaOf(properties, required);
+    return schemaOf(properties, required, named);
   }
 
-  /** Returns the schema of an object that has no other fields than these. */
-  static Map<String, Object> schemaOf(Map<String, Object> properties, List<String> required) {
+  /**
+   * Returns the schema of an object with these fields. That of a result is silent on further ones.
+   * If it allowed them expressly, a generated client in TypeScript would send fields of its own.
+   */
+  static Map<String, Object> schemaOf(
+      Map<String, Object> properties, List<String> required, PlainSchemas named) {
     Map<String, Object> schema = JsonShape.object("type", "object", "properties", properties);
     if (!required.isEmpty()) {
       schema.put("required", required);
     }
-    schema.put("additionalProperties", false);
+    if (!named.allowsAdditions()) {
+      schema.put("additionalProperties", false);
+    }
     return schema;
   }
 

@@ -50,13 +50,13 @@ record JsonScalar(
           AsName.NEVER);
 
   /** Returns the shape of one of the {@link ScalarTypes}. */
-  static JsonShape of(Class<?> type) {
+  static JsonShape of(Class<?> type, JsonShapes shapes) {
     if (type == Boolean.class) {
       return BOOLEAN;
     } else if (type == Void.class) {
       return VOID;
     }
-    JsonShape number = JsonNumbers.of(type);
+    JsonShape number = JsonNumbers.of(type, /* mayQuote= */ !shapes.isForRows());
     return number == null ? JsonTexts.of(type) : number;
   }
 

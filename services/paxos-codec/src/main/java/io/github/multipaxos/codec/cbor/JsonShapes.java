@@ -13,7 +13,7 @@ final class JsonShapes {
 
   private final IdentityHashMap<StoredType, JsonShape> known = new IdentityHashMap<>();
   private final IdentityHashMap<StoredType, Declared> declared = new IdentityHashMap<>();
-  private boolean isMasking;
+  private boolean isForRows;
 
   /**
    * Creates a finder.
@@ -25,15 +25,18 @@ final class JsonShapes {
     resolved.forEach((type, stored) -> declared.put(stored, type));
   }
 
-  /** Returns a finder for rows, whose shapes hide what is {@link Masked}. */
-  static JsonShapes masking() {
+  /**
+   * Returns a finder for rows. Its shapes hide what is {@link Masked}, and put no number in quotes,
+   * so that a filter or a spreadsheet can calculate with it.
+   */
+  static JsonShapes forRows() {
     JsonShapes shapes = new JsonShapes(Map.of());
-    shapes.isMasking = true;
+    shapes.isForRows = true;
     return shapes;
   }
 
-  boolean isMasking() {
-    return isMasking;
+  boolean isForRows() {
+    return isForRows;
   }
 
   JsonShape of(StoredType type) {
@@ -41,7 +44,7 @@ final class JsonShapes {
     if (shape != null) {
       return shape;
     }
-    return isMasking ? JsonMasked.inShownOrder(type, type.json(this)) : type.json(this);
+    return isForRows ? JsonMasked.inShownOrder(type, type.json(this)) : type.json(this);
   }
 
   JsonSlot of(Element element) {

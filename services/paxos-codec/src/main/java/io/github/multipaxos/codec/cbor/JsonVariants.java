@@ -81,7 +81,7 @@ final class JsonVariants implements JsonShape {
   @Override
   public List<Map.Entry<String, JsonShape>> fields() {
     List<Map.Entry<String, JsonShape>> fields = new ArrayList<>();
-    fields.add(Map.entry(TYPE_FIELD, JsonScalar.of(String.class)));
+    fields.add(Map.entry(TYPE_FIELD, JsonTexts.of(String.class)));
     for (Variant variant : byName.values()) {
       JsonShape shape = variant.shape();
       fields.addAll(
@@ -143,7 +143,7 @@ final class JsonVariants implements JsonShape {
       return record.schemaAfter(fields, named);
     }
     fields.put(VALUE, variant.shape().schema(named));
-    return JsonRecord.schemaOf(fields, WITH_VALUE);
+    return JsonRecord.schemaOf(fields, WITH_VALUE, named);
   }
 
   @Override

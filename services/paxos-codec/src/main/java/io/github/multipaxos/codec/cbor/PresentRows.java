@@ -41,7 +41,7 @@ final class PresentRows implements PlainFormat {
     this.maskedTypes = masking.graph();
     this.keyedBySecrets = masking.keyedBySecrets();
     this.hasSecrets = masking.hasSecrets();
-    JsonShapes shapes = JsonShapes.masking();
+    JsonShapes shapes = JsonShapes.forRows();
     this.keyInJson = new JsonSlot(shapes.of(key), /* takesNull= */ false);
     this.valueInJson = new JsonSlot(shapes.of(value), /* takesNull= */ false);
   }

@@ -89,6 +89,6 @@ record ScalarType<T>(
 
   @Override
   public JsonShape json(JsonShapes shapes) {
-    return JsonScalar.of(type);
+    return JsonScalar.of(type, shapes);
   }
 }

@@ -61,7 +61,7 @@ final class TokensType implements StoredType {
   public JsonShape json(JsonShapes shapes) {
     return new JsonConverted(
         "Tokens",
-        JsonScalar.of(Long.class),
+        JsonScalar.of(Long.class, shapes),
         (tokens, path) -> ((Tokens) tokens).last(),
         (last, path) -> of((Long) last));
   }

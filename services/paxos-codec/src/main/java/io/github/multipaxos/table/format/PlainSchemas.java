@@ -19,6 +19,7 @@ public final class PlainSchemas {
   private final Map<Object, String> nameByIdentity = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
   private final Map<String, Object> byName = new TreeMap<>();
+  private boolean allowsAdditions = true;
 
   /** Creates an empty collection, which will not give out the reserved names. */
   public PlainSchemas(Collection<String> reserved) {
@@ -39,6 +40,16 @@ public final class PlainSchemas {
       byName.put(name, schema.get());
     }
     return PLACE + name;
+  }
+
+  /** Lets the objects that are defined from now on have no unknown field. No result has them. */
+  public void endResults() {
+    allowsAdditions = false;
+  }
+
+  /** Returns whether an object that is defined now may get further fields. */
+  public boolean allowsAdditions() {
+    return allowsAdditions;
   }
 
   /** Returns the schemas by their names. */

@@ -20,9 +20,9 @@ public interface PlainType {
   String TYPE_FIELD = "@class";
 
   /**
-   * Returns the tree of a value, which may have a null anywhere. Its numbers are of the classes
-   * {@code Long}, {@code BigInteger}, {@code BigDecimal}, {@code Double} and {@code Float}, and
-   * finite.
+   * Returns the tree of a value, which may have a null anywhere. Its numbers are finite, and a
+   * double holds each exactly. A {@code long}, a {@code BigInteger} and a {@code BigDecimal} are
+   * texts.
    *
    * @throws IllegalArgumentException if an accessor or a converter fails, or the value contains
    *     itself

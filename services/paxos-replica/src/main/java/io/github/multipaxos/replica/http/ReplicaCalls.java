@@ -3,7 +3,6 @@ package io.github.multipaxos.replica.http;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.PaxosClient;
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends calls over HTTP through the client of the replica (rule SV14). */
 public final class ReplicaCalls extends CallSource {
 
-  private final PaxosNode<?, ?> node;
+  private final String group;
   private final Map<Class<?>, Type> results;
   private final Converter<?>[] converters;
   private final Supplier<? extends PaxosClient<?, ?, ?>> client;
@@ -59,19 +58,34 @@ public final class ReplicaCalls extends CallSource {
    * @param client throws an {@link IllegalStateException} once the replica is closed
    */
   public ReplicaCalls(
-      PaxosNode<?, ?> node,
+      String group,
       Map<Class<?>, Type> results,
       List<Converter<?>> converters,
       Supplier<? extends PaxosClient<?, ?, ?>> client) {
-    this.node = node;
+    this.group = group;
     this.results = results;
     this.converters = converters.toArray(Converter<?>[]::new);
     this.client = client;
   }
 
+  /**
+   * Returns a source that only describes the requests of a class of {@code TableMachine}.
+   *
+   * @throws IllegalArgumentException if a member could not serve them
+   */
+  public static CallSource of(Class<?> machine) {
+    return new ReplicaCalls(
+        "main",
+        MachineTypes.typedResultsOf(machine),
+        MachineTypes.convertersOf(machine),
+        () -> {
+          throw new IllegalStateException("no member runs");
+        });
+  }
+
   @Override
   public String group() {
-    return node.group().orElse("main");
+    return group;
   }
 
   @Override
@@ -111,11 +125,10 @@ public final class ReplicaCalls extends CallSource {
     PlainSchemas named = new PlainSchemas(reserved);
     Map<String, Object> ofRequests = new HashMap<>();
     Map<String, Object> ofResults = new HashMap<>();
-    for (RequestType each : requests().values()) {
-      TypedRequest type = (TypedRequest) each;
-      ofRequests.put(type.name, type.request.schema(named));
-      ofResults.put(type.name, type.result.schemaOfResult(named));
-    }
+    List<TypedRequest> types = requests().values().stream().map(TypedRequest.class::cast).toList();
+    types.forEach(it -> ofResults.put(it.name, it.result.schemaOfResult(named)));
+    named.endResults();
+    types.forEach(it -> ofRequests.put(it.name, it.request.schema(named)));
     return new Schemas(named.byName(), ofRequests, ofResults);
   }
 

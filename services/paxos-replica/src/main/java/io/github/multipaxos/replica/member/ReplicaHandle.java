@@ -124,7 +124,7 @@ public final class ReplicaHandle<S, C, R> implements Replica<S, C, R> {
     }
     CallSource calls =
         new ReplicaCalls(
-            node,
+            node.group().orElse("main"),
             served.typedResults(),
             MachineAccess.of(served.machine()).converters(),
             this::client);

@@ -14,13 +14,16 @@ import io.github.multipaxos.table.store.EndedSessions;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import io.github.multipaxos.wrapper.ResultTypes;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +104,36 @@ public record MachineTypes<S, C, R>(
   /** Returns the result type of each typed request. */
   public Map<Class<?>, Type> typedResults() {
     return declaredResults instanceof DeclaredResults it ? it.byRequest() : Map.of();
+  }
+
+  /** Does the same for a class of {@code TableMachine}, and runs none of its code. */
+  public static Map<Class<?>, Type> typedResultsOf(Class<?> machine) {
+    return new RequestTypes(machine, argumentsOf(machine)).results();
+  }
+
+  /**
+   * Returns the converters of such a class. Only one that has its own is constructed, because a
+   * constructor may need what a framework gives it.
+   */
+  public static List<Converter<?>> convertersOf(Class<?> machine) {
+    if (Stream.<Class<?>>iterate(
+            machine, it -> !MachineAccess.isOfLibrary(it), Class::getSuperclass)
+        .flatMap(it -> Stream.of(it.getDeclaredMethods()))
+        .noneMatch(it -> it.getName().equals("converters") && it.getParameterCount() == 0)) {
+      return List.of();
+    }
+    try {
+      Constructor<?> constructor = machine.getDeclaredConstructor();
+      constructor.setAccessible(true);
+      return MachineAccess.of((MachineBase<?, ?, ?>) constructor.newInstance()).converters();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException(
+          machine.getName()
+              + " overrides converters(), but cannot be constructed ("
+              + Objects.requireNonNullElse(e.getCause(), e)
+              + "); give it a constructor without parameters, which may be private",
+          e);
+    }
   }
 
   /** Says which of the types the codec refuses, and puts its advice in the terms of this API. */

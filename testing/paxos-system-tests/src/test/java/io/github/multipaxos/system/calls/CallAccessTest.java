@@ -163,9 +163,9 @@ class CallAccessTest {
       main.whenReady().join();
       eu.get().whenReady().join();
 
-      assertThat(topUp("").result()).isEqualTo("1");
-      assertThat(topUp("/groups/main", "Idempotency-Key: k").result()).isEqualTo("2");
-      assertThat(topUp("/groups/eu", "Idempotency-Key: k").result()).isEqualTo("1");
+      assertThat(topUp("").result()).isEqualTo("'1'");
+      assertThat(topUp("/groups/main", "Idempotency-Key: k").result()).isEqualTo("'2'");
+      assertThat(topUp("/groups/eu", "Idempotency-Key: k").result()).isEqualTo("'1'");
       assertThat(topUp("/groups/own").problem(404, "NO_GROUP", false)).contains("main, eu");
 
       eu.get().close();

@@ -98,12 +98,12 @@ class CallCommandTest {
 
     assertThat(paxos(0, "requests")).containsPattern("TopUp +command +\\{\"tenant\"");
     assertThat(paxos(0, "requests", "--json")).contains("\"name\":\"Balance\",\"kind\":\"query\"");
-    assertThat(paxos(0, "call", "TopUp", TOP_UP, "--key", "acme:7f3a")).isEqualTo("2.50");
+    assertThat(paxos(0, "call", "TopUp", TOP_UP, "--key", "acme:7f3a")).isEqualTo("\"2.50\"");
     try (Caller curl = new Caller(port)) {
       assertThat(curl.call("TopUp", TOP_UP, "Idempotency-Key: acme:7f3a").result())
-          .isEqualTo("2.50");
+          .isEqualTo("'2.50'");
     }
-    assertThat(paxos(0, "call", "Balances")).isEqualTo("{\"acme\":2.50}");
+    assertThat(paxos(0, "call", "Balances")).isEqualTo("{\"acme\":\"2.50\"}");
   }
 
   @Test
@@ -113,7 +113,7 @@ class CallCommandTest {
     replica.client().call(topUp, CallOptions.defaults().withKey(key, Duration.ofDays(1))).join();
 
     assertThat(paxos(0, "call", "TopUp", TOP_UP, "--key", key, "--retention", "7d"))
-        .isEqualTo("2.50");
+        .isEqualTo("\"2.50\"");
   }
 
   @Test
@@ -127,7 +127,7 @@ class CallCommandTest {
     } finally {
       System.setIn(before);
     }
-    assertThat(paxos(0, "call", "Balances")).isEqualTo("{\"acme\":2.50}");
+    assertThat(paxos(0, "call", "Balances")).isEqualTo("{\"acme\":\"2.50\"}");
   }
 
   @Test

@@ -84,11 +84,11 @@ class CallsTest {
   @Test
   void oneConnectionSendsCommandsAndQueries() throws IOException {
     assertThat(caller.call("Balance", "{'tenant':'acme'}").result()).isEqualTo("null");
-    assertThat(caller.call("TopUp", TOP_UP).result()).isEqualTo("2.50");
+    assertThat(caller.call("TopUp", TOP_UP).result()).isEqualTo("'2.50'");
     caller.send(Caller.post("/groups/main/requests/TopUp", TOP_UP).repeat(2));
     assertThat(List.of(caller.read().result(), caller.read().result()))
-        .containsExactly("5.00", "7.50");
-    assertThat(balances()).isEqualTo("{'acme':7.50}");
+        .containsExactly("'5.00'", "'7.50'");
+    assertThat(balances()).isEqualTo("{'acme':'7.50'}");
     assertThat(caller.call("Ping", "'PING'").result()).isEqualTo("'pong'");
   }
 
@@ -116,14 +116,14 @@ class CallsTest {
     for (String key :
         List.of("Å+\"q\" \\à", "\"Å+\\\"q\\\" \\\\à\"", "%\"%c3%85+%22q%22 \\%c3%a0\"")) {
       assertThat(caller.call("TopUp", " { 'credit': 2.50,\n'tenant':'acme' }", KEY + key).result())
-          .isEqualTo("2.50");
+          .isEqualTo("'2.50'");
     }
-    assertThat(caller.call("TopUp", TOP_UP, "idempotency-key: Å").result()).isEqualTo("5.00");
+    assertThat(caller.call("TopUp", TOP_UP, "idempotency-key: Å").result()).isEqualTo("'5.00'");
     assertThat(replica.client().call(topUp, CallOptions.defaults().withKey("Å", DAY)).join())
         .isEqualTo("5.00");
     caller.call("TopUp", "{'tenant':'b','credit':1}", KEY + "Å").problem(422, "KEY_USED", true);
     caller.call("Clear", "", KEY + "Å").problem(422, "KEY_USED", true);
-    assertThat(balances()).isEqualTo("{'acme':5.00}");
+    assertThat(balances()).isEqualTo("{'acme':'5.00'}");
   }
 
   @Test
@@ -137,7 +137,7 @@ class CallsTest {
         List.of(
             "{'limits':{'a':1,'b':2},'tags':['x','y']}",
             "{'tags':['y','x'],'limits':{'b':2,'a':1}}")) {
-      assertThat(caller.call("Label", json, KEY + "label").result()).isEqualTo(slot);
+      assertThat(caller.call("Label", json, KEY + "label").result()).isEqualTo("'" + slot + "'");
     }
   }
 
@@ -149,7 +149,7 @@ class CallsTest {
 
     Wait.await().until(() -> !caller.call("TopUp", TOP_UP, brief).result().equals(first));
 
-    assertThat(caller.call("TopUp", TOP_UP, KEY + "lasting").result()).isEqualTo("2.50");
+    assertThat(caller.call("TopUp", TOP_UP, KEY + "lasting").result()).isEqualTo("'2.50'");
   }
 
   @Test
@@ -290,12 +290,12 @@ class CallsTest {
     String[] parts =
         Caller.post("/requests/TopUp", TOP_UP, "Expect: 100-continue").split("\r\n\r\n", 2);
     assertThat(caller.send(parts[0] + "\r\n\r\n").read().status()).isEqualTo(100);
-    assertThat(caller.send(parts[1]).read().result()).isEqualTo("2.50");
+    assertThat(caller.send(parts[1]).read().result()).isEqualTo("'2.50'");
 
     String head =
         Caller.head("POST /requests/TopUp", JSON + ";charset=UTF-8", "Transfer-Encoding: chunked");
     String chunks = "1\r\n{\r\n1e\r\n" + parts[1].substring(1) + "\r\n0\r\n\r\n";
-    assertThat(last(head + chunks).result()).isEqualTo("5.00");
+    assertThat(last(head + chunks).result()).isEqualTo("'5.00'");
   }
 
   @Test
@@ -314,6 +314,6 @@ class CallsTest {
       assertThat(last(request).problem(413, "TOO_LARGE", false)).contains("128 KiB");
     }
     assertThat(caller.call("TopUp", TOP_UP + spaces.substring(0, 127 << 10)).result())
-        .isEqualTo("2.50");
+        .isEqualTo("'2.50'");
   }
 }

@@ -96,7 +96,7 @@ class KilledLeadersTest {
       count++;
       String json = "{'tenant':'" + tenant + "','credit':1}";
       assertThat(untilAnswered("TopUp", json, "Idempotency-Key: " + tenant + ":" + count))
-          .isEqualTo(String.valueOf(count));
+          .isEqualTo("'" + count + "'");
       credited.incrementAndGet();
     }
     return count;
@@ -145,7 +145,7 @@ class KilledLeadersTest {
     isEnding = true;
 
     for (int script = 0; script < SCRIPTS; script++) {
-      String count = String.valueOf(scripts.get(script).get());
+      String count = "'" + scripts.get(script).get() + "'";
       assertThat(untilAnswered("Balance", "{'tenant':'t" + script + "'}")).isEqualTo(count);
     }
     assertThat(inDoubt).as("attempts with an unknown outcome").hasPositiveValue();

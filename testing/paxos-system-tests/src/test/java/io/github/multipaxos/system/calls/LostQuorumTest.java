@@ -101,7 +101,7 @@ class LostQuorumTest {
         assertThat(balances).doesNotContain("'t" + number + "'");
       }
       try (Caller again = new Caller(port)) {
-        assertThat(again.send(topUp(number)).read().result()).isEqualTo("1");
+        assertThat(again.send(topUp(number)).read().result()).isEqualTo("'1'");
       }
     }
   }
