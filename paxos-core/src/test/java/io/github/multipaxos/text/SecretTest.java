@@ -35,7 +35,7 @@ class SecretTest {
             .containsOnly(PASSWORD);
       }
     }
-    assertThat(fromFile("Bonn \nsecond line", UTF_8).reveal()).isEqualTo("Bonn ");
+    assertThat(fromFile("Bonn \nsecond line", UTF_8).reveal()).isEqualTo("Bonn");
     assertThat(Secret.from(null, "NAME", Map.of())).isEmpty();
   }
 
@@ -53,11 +53,13 @@ class SecretTest {
   void matchesThePasswordOrItsWholeVariable() {
     Secret secret = Secret.of("right \n");
 
-    assertThat(List.of("right ", "right \n")).allMatch(it -> secret.matches(it.getBytes(UTF_8)));
-    assertThat(List.of("", "right", " right", "right\nx"))
+    assertThat(List.of("right", "right ", "right \n"))
+        .allMatch(it -> secret.matches(it.getBytes(UTF_8)));
+    assertThat(List.of("", " ", " right", "right\nx"))
         .noneMatch(it -> secret.matches(it.getBytes(UTF_8)));
     assertThat(Secret.of("a\nsecond line").matches(new byte[] {'a'})).isFalse();
     assertThat(Secret.of("\n").matches(new byte[0])).isFalse();
+    assertThat(Secret.of(" ").matches(new byte[] {' '})).isFalse();
   }
 
   @Test

@@ -315,8 +315,8 @@ class SettingsTest {
     String key = "status.password";
 
     for (Map<String, ?> values :
-        List.of(Map.of(key, "\uFEFFhunter2 \n"), Map.of("STATUS_PASSWORD_FILE", file))) {
-      assertThat(Settings.of(values).secret(key).map(Secret::reveal)).contains("hunter2 ");
+        List.of(Map.of(key, "\uFEFFhunter2\n"), Map.of("STATUS_PASSWORD_FILE", file))) {
+      assertThat(Settings.of(values).secret(key).map(Secret::reveal)).contains("hunter2");
     }
     assertThat(Settings.of(Map.of()).secret(key)).isEmpty();
     assertThatThrownBy(() -> Settings.of(Map.of(key, "a", key + "-file", file)).secret(key))

@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 /** The options and the requests that the subcommands {@code requests} and {@code call} share. */
 final class CallPaths extends WebPort {
   static final String NEEDS =
-      "The member answers, so this needs no class of the application. It needs the setting"
-          + " serve.http.listen.";
+      "It asks a member that has the setting serve.http.listen, and needs no class of the application.";
 
   private static final String JSON = "application/json";
 

@@ -69,10 +69,12 @@ class ModulePathTest {
     Method address = type.getDeclaredMethod("address");
     Stream.of(create, start, address).forEach(member -> member.setAccessible(true));
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    Object status = load(HttpListener.Kind.class).getEnumConstants()[0];
     Executor direct = Runnable::run;
 
     try (AutoCloseable server =
-            (AutoCloseable) create.newInstance(any, Optional.empty(), Duration.ofDays(1), direct);
+            (AutoCloseable)
+                create.newInstance(status, any, Optional.empty(), Duration.ofDays(1), direct);
         Socket client = new Socket()) {
       start.invoke(server, (Consumer<Object>) exchange -> {});
       client.connect((InetSocketAddress) address.invoke(server));
