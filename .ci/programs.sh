@@ -124,6 +124,33 @@ install_openapi() {
   export OPENAPI_GENERATOR=$scratch/openapi/openapi-generator-cli-$version.jar
 }
 
+has_go() {
+  command -v go && go version | grep -E ' go1\.(2[3-9]|[3-9][0-9])'
+}
+
+install_go() {
+  from_conda_forge go go-nocgo && PATH=$scratch/go/bin:$PATH
+}
+
+has_typescript() {
+  command -v tsc && tsc --version | grep -E '^Version ([7-9]|[1-9][0-9])\.'
+}
+
+# This needs node. The directory has no other program, so it can come first in the PATH.
+install_typescript() {
+  timeout 300 npm install --prefix "$scratch/typescript" --ignore-scripts --no-audit --no-fund \
+    typescript@7.1.2 && PATH=$scratch/typescript/node_modules/.bin:$PATH
+}
+
+has_nginx() {
+  command -v nginx
+}
+
+# The package of Debian would start a server.
+install_nginx() {
+  from_conda_forge nginx nginx && PATH=$PATH:$scratch/nginx/sbin
+}
+
 has_etcd() {
   command -v etcd
 }
