@@ -165,16 +165,9 @@ class PaxosJarIT {
   @Test
   void describesAServiceFromItsJars() throws IOException {
     String jar = directory.resolve("service.jar").toString();
-    ToolProvider.findFirst("jar")
-        .orElseThrow()
-        .run(
-            System.out,
-            System.err,
-            "cf",
-            jar,
-            "-C",
-            "target/test-classes",
-            "io/github/multipaxos/cli");
+    String[] packing = {"cf", jar, "-C", "target/test-classes", "io/github/multipaxos/cli"};
+    assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, packing))
+        .isZero();
     String machine = OpenApiCommandTest.Converting.class.getName();
 
     assertThat(run("openapi", machine, "--class-path=" + directory + File.separator + "*"))
