@@ -236,7 +236,11 @@ public interface NodeDetails {
     return NodeHealth.of(this);
   }
 
-  /** Returns whether there is a warning {@link NodeWarning#SILENT_PEER} about a member. */
+  /**
+   * Returns whether a member has not answered for some seconds, although its connection is open.
+   * Only the leader then warns with {@link NodeWarning#SILENT_PEER}, and counts a voter as
+   * unreachable.
+   */
   default boolean isSilent(NodeId peer) {
     return NodeHealth.warningsOf(this, NodeWarning.SILENT_PEER)
         .anyMatch(it -> it.peer().equals(Optional.of(peer)));

@@ -217,7 +217,8 @@ final class HostRoutes implements Routes {
             () ->
                 starting().containsKey(HostView.MAIN)
                     ? new StartingRoutes.TooEarly()
-                    : new IllegalStateException(withoutMain("/tables").getMessage()))
+                    : new IllegalStateException(
+                        "this host has no main group; choose one of the groups that its status lists"))
         .rows();
   }
 

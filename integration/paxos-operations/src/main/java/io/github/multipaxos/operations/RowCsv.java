@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.client.port.RowSource.Page;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.json.PlainJson;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -39,6 +40,12 @@ final class RowCsv {
 
   /** Some spreadsheets also split a line at a semicolon or a tab, or trim a cell. */
   private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]|^ | \\z|^\\z");
+
+  /** A spreadsheet keeps only 15 digits of a number, and drops the zeros before it. */
+  private static final Pattern LOSES_DIGITS = Pattern.compile("-?[0-9]{16,}|0[0-9]+");
+
+  /** Excel takes no longer text within a formula. */
+  private static final int MAX_CONSTANT = 255;
 
   private RowCsv() {}
 
@@ -84,11 +91,21 @@ final class RowCsv {
   static String cellOf(@Nullable Object value) {
     if (value == null) {
       return "";
+    } else if (losesDigits(value)) {
+      // Quotes alone do not make a text of digits, and an apostrophe would stay in the cell.
+      String digits = value.toString();
+      return digits.length() > MAX_CONSTANT ? "'" + digits : quoted("=\"" + digits + '"');
     } else if (value instanceof String text && !Json.hasHalves(text)) {
       String guarded = INNER_FORMULA.matcher(text).replaceAll("$0'");
       return quoted(FORMULA.matcher(text).lookingAt() ? "'" + guarded : guarded);
     }
     return quoted(FORMULA_IN_JSON.matcher(PlainJson.write(value)).replaceAll("\\\\u003b"));
+  }
+
+  /** A decimal is an amount, with which a spreadsheet must be able to calculate. */
+  private static boolean losesDigits(Object value) {
+    return (value instanceof Long || value instanceof BigInteger || value instanceof String)
+        && LOSES_DIGITS.matcher(value.toString()).matches();
   }
 
   private static String quoted(String text) {

@@ -51,7 +51,7 @@ final class RowParameters {
     return switch (action) {
       case ROW -> List.of("key", "format");
       case ROWS -> List.of("index", "prefix", "from", "to", "after", "reverse", "limit", "format");
-      case COUNT -> List.of("index", "prefix", "from", "to", "after");
+      case COUNT -> List.of("index", "prefix", "from", "to", "after", "reverse");
     };
   }
 

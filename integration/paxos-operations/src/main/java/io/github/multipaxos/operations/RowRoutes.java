@@ -126,6 +126,9 @@ final class RowRoutes {
                   exchange.client());
               exchange.setHeader(SLOT_HEADER, Long.toString(page.slot()));
               exchange.setHeader("Paxos-Count", Long.toString(page.count()));
+              if (page.previous() != null) {
+                exchange.setHeader("Paxos-Previous", RowParameters.textOf(page.previous()));
+              }
               if (page.next() != null) {
                 exchange.setHeader("Paxos-Next", RowParameters.textOf(page.next()));
               }
@@ -166,7 +169,7 @@ final class RowRoutes {
             audience == Audience.OPERATOR
                 ? cause.getMessage()
                 : "this member cannot read now (" + rejected.code() + ")";
-        yield text(503, why + ". 'paxos status' shows the state of this member");
+        yield text(503, why + ". The status page and 'paxos status' show the state of this member");
       }
       case StartingRoutes.TooEarly _ -> text(503, StartingRoutes.TOO_EARLY);
       case IllegalArgumentException _ -> text(400, String.valueOf(cause.getMessage()));

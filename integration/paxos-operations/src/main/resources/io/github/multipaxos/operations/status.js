@@ -3,10 +3,12 @@
 // Shows /status, once a second while the page is visible.
 
 const PERIOD = 1000;
+const PATIENCE = 3000; // After this time, a request counts as late.
 const SAMPLES = 300;
 const WIDTH = 600;
 const HOSTS = 10000; // a replica's id is generation * HOSTS + host
 const GROUP = /\/groups\/([^/]+)\/$/.exec(location.pathname)?.[1]; // on the page of a group
+const SIGN_IN = 'Please sign in';
 const number = new Intl.NumberFormat('en');
 let answered = null; // when the node last answered
 let shownTables = ''; // as JSON
@@ -79,36 +81,62 @@ function showHealth(state, verdict, reasons, advice) {
     byId('reasons').replaceChildren(...reasons.map((it) => element('li', explanation(it))));
   }
   text('advice', advice);
+  byId('sign-in').hidden = verdict !== SIGN_IN;
   document.title = `${verdict} – ${byId('node').textContent}`;
+}
+
+/** Returns the silent members that no reason names, because only a leader warns of them. */
+function unheard(status) {
+  return (status.members ?? []).filter((it) => it.silent && it.connected);
+}
+
+function silences(status) {
+  return unheard(status).map((it) => `Node ${it.node} is silent: its connection is open, but it sends nothing.`);
+}
+
+/** Says what to do about the members that are missing, unless the reasons say it. */
+function adviceOn(status) {
+  if (!status.live || !status.members?.some((it) => it.self)) {
+    return ''; // This node cannot know whether the cluster answers.
+  }
+  if (!status.ready && !status.leader) {
+    return 'The cluster answers only while a majority of its voters can reach each other. It then'
+      + ' elects a leader by itself, usually within seconds.';
+  }
+  const names = (some) => new Intl.ListFormat('en-GB').format(some.map((it) =>
+    `${status.host || GROUP ? `host ${it.node % HOSTS}` : `node ${it.node}`}${it.address ? ` (${it.address})` : ''}`));
+  const silent = status.members.filter((it) => it.silent);
+  const down = status.members.filter((it) => !it.connected && !it.silent && (it.problem?.kind ?? 'unreachable') === 'unreachable');
+  return [
+    down.length && `Start ${names(down)}, or restore the connection. A member catches up by itself. Replace one whose data is lost.`,
+    silent.length && `Look at ${names(silent)}: a silent member is frozen, cut off, or blocked by its disk. Restart it if that lasts.`,
+    !status.ready && 'The node becomes ready by itself when the cause is gone.',
+  ].filter(Boolean).join(' ');
 }
 
 function health(status) {
   const codes = new Map(status.warnings.map((it) => [it.message, ` (${it.code})`]));
-  const reasons = status.reasons.map((it) => `${sentence(it)}${codes.get(it) ?? ''}.`);
+  const reasons = [...status.reasons.map((it) => `${sentence(it)}${codes.get(it) ?? ''}.`), ...silences(status)];
+  const advice = adviceOn(status);
   if (!status.live) {
-    showHealth('bad', GROUP ? 'This group does not work here' : 'This node does not work', reasons, '');
-  } else if (!status.ready && !status.members.some((it) => it.self)) {
-    showHealth('bad', 'Not ready', reasons, ''); // it cannot know whether the cluster answers
+    showHealth('bad', GROUP ? 'This group does not work here' : 'This node does not work', reasons, advice);
   } else if (!status.ready) {
-    const advice = status.leader
-      ? 'The node becomes ready by itself when the cause is gone.'
-      : 'The cluster answers only while a majority of its voters can reach each other. It then'
-        + ' elects a leader by itself, usually within seconds.';
-    showHealth('bad', status.leader ? 'Not ready' : 'The cluster does not answer', reasons, advice);
+    const isMember = status.members.some((it) => it.self);
+    showHealth('bad', status.leader || !isMember ? 'Not ready' : 'The cluster does not answer', reasons, advice);
   } else if (reasons.length) {
-    showHealth('warn', 'Ready, but needs attention', reasons, '');
+    showHealth('warn', 'Ready, but needs attention', reasons, advice);
   } else {
-    showHealth('good', 'Ready', [], '');
+    showHealth('good', 'Ready', [], advice);
   }
 }
 
 /** Returns whether a member is connected, and why not. The reasons above explain refusals. */
 function connectionOf(member) {
-  if (member.connected) {
-    return member.self ? '–' : 'connected';
-  }
   if (member.silent) {
     return 'silent';
+  }
+  if (member.connected) {
+    return member.self ? '–' : 'connected';
   }
   if (!member.problem) {
     return 'unreachable';
@@ -127,7 +155,8 @@ function nameOf(member, isHosted) {
 
 function members(status, isHosted) {
   const spare = status.voters.spare;
-  const may = spare < 0 ? 'too few are reachable'
+  const silent = unheard(status).filter((it) => it.kind === 'voter').length; // They still count as spare.
+  const may = spare < 0 ? 'too few are reachable' : silent ? `${silent} silent`
     : spare === 0 ? 'none may fail now' : `${number.format(spare)} more may fail`;
   const older = status.upgradeWaitsFor;
   const upgrade = older.length ? `. The upgrade of the cluster waits for ${older.join(', ')}` : '';
@@ -140,7 +169,7 @@ function members(status, isHosted) {
     const node = element('td', nameOf(member, isHosted));
     const kind = member.witness && member.kind === 'voter' ? 'witness' : member.kind;
     const role = element('td', isLeader ? 'leader' : kind, isLeader ? 'leader' : '');
-    const connection = !isStopped ? element('td', connectionOf(member), member.connected ? '' : 'down')
+    const connection = !isStopped ? element('td', connectionOf(member), member.connected && !member.silent ? '' : 'down')
       : member.self ? element('td', 'stopped', 'down') : element('td', '–');
     const behind = element('td', member.behind === undefined ? '–' : number.format(member.behind),
       'number');
@@ -156,14 +185,16 @@ function members(status, isHosted) {
   }));
 }
 
-function hostHealth(host, hasGroups) {
-  const reasons = host.reasons.map((it) => `${sentence(hasGroups ? it : it.replace(/^group main: /, ''))}.`);
+function hostHealth(status, hasGroups) {
+  const { host } = status;
+  const reasons = [...host.reasons.map((it) => `${sentence(hasGroups ? it : it.replace(/^group main: /, ''))}.`), ...silences(status)];
   const verdict = !host.live ? 'This host does not work' : !host.ready ? 'Not ready'
     : reasons.length ? 'Ready, but needs attention' : 'Ready';
-  showHealth(!host.ready ? 'bad' : reasons.length ? 'warn' : 'good', verdict, reasons, '');
+  const ofGroups = hasGroups && host.reasons.some((it) => it.startsWith('group')) ? 'Open a group below to see its members, and what to do.' : '';
+  showHealth(!host.ready ? 'bad' : reasons.length ? 'warn' : 'good', verdict, reasons, adviceOn(status) || ofGroups);
 }
 
-/** Shows the groups of a host. The rows stay while they are the same, and with them the focus. */
+/** Shows the groups of a host. The focus stays on the link to the same group. */
 function groups(status) {
   const all = status.groups;
   const ready = all.filter((it) => it.ready).length;
@@ -175,6 +206,7 @@ function groups(status) {
     return;
   }
   shownGroups = now;
+  const focused = document.activeElement?.href;
   byId('groups').replaceChildren(...all.map((group) => {
     const hasPage = group.state !== 'not started';
     const link = element(hasPage ? 'a' : 'span', group.name, group.name.length > 20 ? 'long' : 'short');
@@ -188,6 +220,7 @@ function groups(status) {
     const leader = element('td', group.leader ? `host ${group.leader % HOSTS}` : '–', group.role === 'leader' ? 'leader' : '');
     return element('tr', [element('td', link), state, leader]);
   }));
+  [...byId('groups').querySelectorAll('a')].find((it) => it.href === focused)?.focus({ preventScroll: true });
 }
 
 /** Draws the slots per second of the last five minutes. */
@@ -286,7 +319,9 @@ function tables(status) {
     return;
   }
   shownTables = now;
-  byId('tables').replaceChildren(...all.map((table) => {
+  const sections = byId('tables').children; // They stay, because one that scrolls can have the focus.
+  [...sections].slice(all.length).forEach((it) => it.remove());
+  all.forEach((table, at) => {
     const parts = [element('h2', table.title)];
     if (table.rows.length) {
       const head = element('tr', table.columns.map((it) => element('th', it)));
@@ -298,17 +333,51 @@ function tables(status) {
     } else if (table.more || !table.rows.length) {
       parts.push(element('p', table.more ? `And ${number.format(table.more)} more` : 'None'));
     }
-    return element('section', parts);
-  }));
+    (sections[at] ?? byId('tables').appendChild(element('section', []))).replaceChildren(...parts);
+  });
 }
 
+function askToSignIn() {
+  const since = answered ? ` What is shown below is from ${clock(answered)}.` : '';
+  showHealth('warn', SIGN_IN, [`This node runs, but needs a password or a certificate that the browser has not sent.${since}`],
+    'The password may have changed. Any user name will do.');
+}
+
+/**
+ * Returns the answer to /status, and its text. A browser holds a request while it asks for a
+ * password, so a late one is given up only if the node does not refuse another without credentials.
+ */
+async function ask() {
+  const address = (path) => new URL(path, location.origin + location.pathname); // fetch refuses one with credentials.
+  const request = new AbortController();
+  let hasEnded = false;
+  const watch = setInterval(async () => {
+    const probe = await fetch(address('icon.svg'), { credentials: 'omit', signal: AbortSignal.timeout(PERIOD) }).catch(() => null);
+    if (!hasEnded) {
+      probe?.status === 401 ? askToSignIn() : request.abort();
+    }
+  }, PATIENCE);
+  try {
+    const answer = await fetch(address('status'), { signal: request.signal });
+    return [answer, await answer.text()];
+  } finally {
+    hasEnded = true;
+    clearInterval(watch);
+  }
+}
+
+/** Returns false if the user must sign in, because each further request would ask for the password again. */
 async function update() {
   try {
-    const answer = await fetch('status', { signal: AbortSignal.timeout(3000) });
+    const [answer, body] = await ask();
+    if (answer.status === 401) {
+      askToSignIn();
+      return false;
+    }
     if (!answer.ok) {
       throw new Error(`HTTP ${answer.status}`);
     }
-    const status = await answer.json();
+    const status = JSON.parse(body);
     answered = new Date();
     byId('browse').hidden = !answer.headers.has('Paxos-Rows');
     text('node', status.host ? `Host ${status.host.node}`
@@ -322,7 +391,7 @@ async function update() {
     text('events-title', `Recent events${ofMain}`);
     byId('host').hidden = !hasGroups;
     if (status.host) {
-      hostHealth(status.host, hasGroups);
+      hostHealth(status, hasGroups);
       groups(status);
     } else if (!status.role) { // The node is still starting.
       showHealth('bad', status.live ? 'Not ready' : 'This node does not work', status.reasons.map((it) => `${sentence(it)}.`), '');
@@ -345,14 +414,15 @@ async function update() {
     showHealth('bad', 'This node does not respond', [`No answer${since}.`],
       'Check that the process is running, and read the last lines of its log.');
   }
+  return true;
 }
 
 async function run() {
-  if (!document.hidden) {
-    await update();
+  if (document.hidden || await update()) {
+    setTimeout(run, PERIOD);
   }
-  setTimeout(run, PERIOD);
 }
 
 byId('back').hidden = !GROUP;
+byId('sign-in').addEventListener('click', () => location.reload());
 run();

@@ -1,5 +1,8 @@
 package io.github.multipaxos.operations;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -8,6 +11,7 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -140,6 +144,44 @@ final class Browser implements AutoCloseable {
                 "expression",
                 "btoa(String.fromCharCode(...new TextEncoder().encode(" + expression + ")))"));
     return new String(Base64.getDecoder().decode(valueIn(answer)), StandardCharsets.UTF_8);
+  }
+
+  /** Returns the text of the first element that fits a selector; empty if there is none. */
+  String textOf(String selector) {
+    return evaluate("document.querySelector(" + Json.of(selector) + ")?.innerText ?? ''");
+  }
+
+  void awaitText(String selector, String part) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(textOf(selector)).contains(part));
+  }
+
+  void click(String selector) {
+    evaluate("document.querySelector(" + Json.of(selector) + ").click()");
+  }
+
+  /** Moves the focus to an element, and presses the key Enter. */
+  void pressEnterOn(String selector) {
+    evaluate("document.querySelector(" + Json.of(selector) + ").focus()");
+    call(
+        "Input.dispatchKeyEvent",
+        Map.of("type", "keyDown", "key", "Enter", "windowsVirtualKeyCode", 13, "text", "\r"));
+    call("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", "Enter"));
+  }
+
+  /** Loads a page anew, even if only the fragment of its address differs from the present one. */
+  void openAnew(URI page, int width, int height, boolean isDark) {
+    open(URI.create("about:blank"), width, height, isDark);
+    await().until(() -> evaluate("location.href").equals("about:blank"));
+    open(page, width, height, isDark);
+  }
+
+  /** Reloads the page, and waits until the earlier one has gone. */
+  void reload() {
+    evaluate("window.isEarlier = true");
+    call("Page.reload", Map.of());
+    await().ignoreExceptions().until(() -> evaluate("`${window.isEarlier}`").equals("undefined"));
   }
 
   /** Saves a picture of the page, if the property {@code screenshots} names a directory. */

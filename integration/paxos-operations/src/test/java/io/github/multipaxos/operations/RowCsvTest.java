@@ -2,6 +2,7 @@ package io.github.multipaxos.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,17 @@ class RowCsvTest {
     assertThat(RowCsv.cellOf("x;\"=1")).isEqualTo("\"x;'\"\"=1\"");
     assertThat(RowCsv.cellOf("x;'y")).isEqualTo("\"x;''y\"");
     assertThat(RowCsv.cellOf("a; b=1\nc-d")).isEqualTo("\"a; b=1\nc-d\"");
+  }
+
+  @Test
+  void digitsThatASpreadsheetWouldChangeBecomeAText() {
+    assertThat(RowCsv.cellOf(1_799_424_000_000_001L)).isEqualTo("\"=\"\"1799424000000001\"\"\"");
+    assertThat(RowCsv.cellOf(BigInteger.TEN.pow(15).negate())).contains("=\"\"-1000");
+    assertThat(RowCsv.cellOf("007")).isEqualTo("\"=\"\"007\"\"\"");
+    assertThat(RowCsv.cellOf("1".repeat(256))).isEqualTo("'" + "1".repeat(256));
+    assertThat(RowCsv.cellOf(-999_999_999_999_999L)).isEqualTo("-999999999999999");
+    assertThat(RowCsv.cellOf("0")).isEqualTo("0");
+    assertThat(RowCsv.cellOf("007\"&A1")).isEqualTo("\"007\"\"&A1\"");
   }
 
   @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RowTextTest {
 
   private static Page pageOf(List<Map<String, Object>> rows) {
-    return new Page("notes", false, true, List.of(), rows, rows.size(), null, 1);
+    return new Page("notes", false, true, List.of(), rows, rows.size(), null, null, 1);
   }
 
   private static Map<String, Object> row(Object key, Object value) {

@@ -5,14 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.MigrationProgress;
 import io.github.multipaxos.StateStatistics;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.handle.NodeHandle;
 import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,8 +61,8 @@ class StatusPageTest {
           "Locks", List.of("Name", "State", "Owner", "Token", "Since"), () -> List.of(lock));
       browser.open(server.page(), 375, 812, true);
       awaitText(browser, "verdict", "Ready");
-      assertThat(textOf(browser, "members")).contains("leader", "memory:2", "memory:3");
-      await().atMost(MAX_WAIT).until(() -> textOf(browser, "tables").contains("<b>a</b>x"));
+      assertThat(browser.textOf("#members")).contains("leader", "memory:2", "memory:3");
+      await().atMost(MAX_WAIT).until(() -> browser.textOf("#tables").contains("<b>a</b>x"));
       assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
       assertOnlyTheNameIsBroken(browser);
       browser.open(server.page(), 1280, 812, true);
@@ -67,9 +72,9 @@ class StatusPageTest {
       cluster.kill(3);
 
       awaitText(browser, "verdict", "The cluster does not answer");
-      assertThat(textOf(browser, "reasons"))
+      assertThat(browser.textOf("#reasons"))
           .startsWith("No quorum: 2 of 3 unreachable. Start node 2 (memory:2)");
-      assertThat(textOf(browser, "events")).contains("node 2 disconnected");
+      assertThat(browser.textOf("#events")).contains("node 2 disconnected");
     }
   }
 
@@ -118,8 +123,8 @@ class StatusPageTest {
           .atMost(MAX_WAIT)
           .untilAsserted(
               () -> {
-                assertThat(textOf(browser, "reasons")).contains("belongs to cluster 'store'");
-                assertThat(textOf(browser, "members"))
+                assertThat(browser.textOf("#reasons")).contains("belongs to cluster 'store'");
+                assertThat(browser.textOf("#members"))
                     .contains("refused", "unreachable\nConnection refused");
               });
       assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
@@ -138,20 +143,124 @@ class StatusPageTest {
       browser.open(server.page(), 375, 812, true);
 
       awaitText(browser, "verdict", "Ready, but needs attention");
-      assertThat(textOf(browser, "groups")).startsWith("orders");
+      assertThat(browser.textOf("#groups")).startsWith("orders");
       assertSaysWhyOnce(browser);
       assertThat(
               browser.evaluate("`${document.querySelector('#groups a').getClientRects().length}`"))
           .isEqualTo("1");
-      assertThat(textOf(browser, "groups")).contains("host 3");
+      assertThat(browser.textOf("#groups")).contains("host 3");
       assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
       String link = browser.evaluate("document.querySelector('#groups a').href");
       browser.open(URI.create(link), 375, 812, true);
       awaitText(browser, "cluster", "cluster shop.orders");
-      assertThat(textOf(browser, "node")).isEqualTo("Group orders on host 1");
+      assertThat(browser.textOf("#node")).isEqualTo("Group orders on host 1");
       assertSaysWhyOnce(browser);
       assertThat(browser.evaluate("document.querySelector('#back:not([hidden]) a').href"))
           .isEqualTo(server.page().toString());
+    }
+  }
+
+  @Test
+  void aHostSaysWhatToDoAboutADeadMember(@TempDir Path profile) throws Exception {
+    Assumptions.assumeTrue(Browser.program().isPresent(), "no Chromium in the PATH");
+    try (Total.Cluster cluster = Total.cluster(3);
+        MemoryHost host = new MemoryHost();
+        OperationsServer server = host.serve(OperationsOptions.onPort(0));
+        Browser browser = Browser.start(profile)) {
+      host.add(HostView.MAIN, cluster.node(1));
+      browser.open(server.page(), 1100, 760, false);
+      awaitText(browser, "verdict", "Ready");
+      assertThat(browser.textOf("#advice")).isEmpty();
+
+      cluster.kill(3);
+
+      browser.awaitText("#reasons", "Node 3 is unreachable");
+      browser.awaitText("#advice", "Start host 3 (memory:3), or restore the connection.");
+      browser.screenshot("dead-member");
+      cluster.kill(2);
+      browser.awaitText("#advice", "only while a majority of its voters");
+    }
+  }
+
+  /** The connections in memory never time out, so only the missing messages can tell. */
+  @Test
+  void aFollowerShowsAFrozenMemberAsSilent(@TempDir Path profile) throws Exception {
+    Assumptions.assumeTrue(Browser.program().isPresent(), "no Chromium in the PATH");
+    try (Total.Cluster cluster = Total.cluster(3);
+        OperationsServer server =
+            OperationsServer.start(cluster.node(1), OperationsOptions.onPort(0));
+        Browser browser = Browser.start(profile)) {
+      browser.open(server.page(), 1100, 760, false);
+      awaitText(browser, "verdict", "Ready");
+      cluster.elect(2);
+      NodeId frozen = NodeId.of(3);
+
+      cluster.network().loseIf(it -> it.from().equals(frozen) || it.to().equals(frozen));
+
+      browser.awaitText(
+          "#reasons", "Node 3 is silent: its connection is open, but it sends nothing");
+      assertThat(browser.textOf("#members tr:last-child .down")).isEqualTo("silent");
+      assertThat(browser.textOf("#quorum")).isEqualTo("3 voters, 1 silent");
+      assertThat(browser.textOf("#advice")).startsWith("Look at node 3 (memory:3)");
+      browser.screenshot("frozen-member");
+      cluster.network().loseIf(it -> false);
+      awaitText(browser, "verdict", "Ready");
+    }
+  }
+
+  @Test
+  void asksToSignInWhenThePasswordHasChanged(@TempDir Path profile) throws Exception {
+    Assumptions.assumeTrue(Browser.program().isPresent(), "no Chromium in the PATH");
+    try (Total.Cluster cluster = Total.cluster(1);
+        Browser browser = Browser.start(profile)) {
+      int port;
+      try (var first = OperationsServer.start(cluster.node(1), protectedBy("first-password", 0))) {
+        port = first.page().getPort();
+        browser.open(withCredentials(first, "first-password", ""), 1100, 760, false);
+        awaitText(browser, "verdict", "Ready");
+      }
+      try (var next =
+          OperationsServer.start(cluster.node(1), protectedBy("other-password", port))) {
+        awaitText(browser, "verdict", "Please sign in");
+        assertThat(browser.textOf("#sign-in:not([hidden])")).isEqualTo("Sign in");
+        browser.screenshot("sign-in");
+
+        browser.open(withCredentials(next, "other-password", ""), 1100, 760, false);
+        awaitText(browser, "verdict", "Ready");
+      }
+      awaitText(browser, "verdict", "This node does not respond");
+    }
+  }
+
+  static OperationsOptions protectedBy(String password, int port) {
+    return new OperationsOptions(OperationsOptions.onPort(port).listen(), Optional.of(password));
+  }
+
+  static URI withCredentials(OperationsServer server, String password, String page) {
+    return URI.create(server.page().toString().replace("//", "//ann:" + password + "@") + page);
+  }
+
+  @Test
+  void keepsTheFocusWhileTheGroupsAndTheTablesChange(@TempDir Path profile) throws Exception {
+    Assumptions.assumeTrue(Browser.program().isPresent(), "no Chromium in the PATH");
+    try (MemoryHost host = new MemoryHost().start("orders", "stock");
+        OperationsServer server = host.serve(OperationsOptions.onPort(0));
+        Browser browser = Browser.start(profile)) {
+      AtomicReference<String> cell = new AtomicReference<>("before");
+      List<String> columns = IntStream.range(0, 30).mapToObj(it -> "column" + it).toList();
+      server.addTable("Wide", columns, () -> List.of(Collections.nCopies(30, cell.get())));
+      browser.open(server.page(), 1100, 760, false);
+      browser.awaitText("#tables", "before");
+
+      browser.evaluate("document.querySelector('#groups a[href*=orders]').focus()");
+      host.fail("stock");
+      browser.awaitText("#groups", "stopped");
+      assertThat(browser.evaluate("document.activeElement.innerText")).isEqualTo("orders");
+
+      browser.evaluate("document.querySelector('#tables section').focus()");
+      cell.set("after");
+      browser.awaitText("#tables", "after");
+      assertThat(browser.evaluate("document.activeElement.tagName")).isEqualTo("SECTION");
     }
   }
 
@@ -171,10 +280,6 @@ class StatusPageTest {
   }
 
   private static void awaitText(Browser browser, String id, String text) {
-    await().atMost(MAX_WAIT).until(() -> textOf(browser, id).equals(text));
-  }
-
-  private static String textOf(Browser browser, String id) {
-    return browser.evaluate("document.getElementById('" + id + "')?.innerText ?? ''");
+    await().atMost(MAX_WAIT).until(() -> browser.textOf("#" + id).equals(text));
   }
 }

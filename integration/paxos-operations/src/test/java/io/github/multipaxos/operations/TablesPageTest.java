@@ -12,7 +12,6 @@ import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.text.Settings;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,29 +118,13 @@ class TablesPageTest {
   }
 
   private static void open(String page, int width, boolean isDark) {
-    browser.open(URI.create("about:blank"), width, 760, isDark);
-    await().until(() -> browser.evaluate("location.href").equals("about:blank"));
-    browser.open(server.page().resolve(page), width, 760, isDark);
-  }
-
-  private static String textOf(String selector) {
-    return browser.evaluate("document.querySelector(" + Json.of(selector) + ")?.innerText ?? ''");
-  }
-
-  private static void awaitText(String selector, String part) {
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(() -> assertThat(textOf(selector)).contains(part));
-  }
-
-  private static void click(String selector) {
-    browser.evaluate("document.querySelector(" + Json.of(selector) + ").click()");
+    browser.openAnew(server.page().resolve(page), width, 760, isDark);
   }
 
   private static void search(String key, String prefix) {
     browser.evaluate("byId('key').value = " + Json.of(key));
     browser.evaluate("byId('prefix').value = " + Json.of(prefix));
-    click("#search button");
+    browser.click("#search button");
   }
 
   private static String keys() {
@@ -152,52 +135,53 @@ class TablesPageTest {
   @Test
   void leadsFromTheStatusToTheTablesAndPagesThroughOne() throws Exception {
     open("", 1100, false);
-    awaitText("#browse:not([hidden])", "Browse the tables");
+    browser.awaitText("#browse:not([hidden])", "Browse the tables");
     browser.screenshot("status");
-    click("#browse");
+    browser.click("#browse");
 
-    awaitText("#position", "Rows 1 to 25");
-    assertThat(textOf("#columns")).isEqualTo("key\ttenant\tstatus\ttask\tattempts\tsubmitted");
-    click("#next");
-    awaitText("#position", "Rows 26 to 50");
-    click("#next");
-    awaitText("#position", "Rows 51 to 60 of 60");
-    assertThat(textOf("#next:disabled")).isEqualTo("Next");
-    click("#previous");
-    awaitText("#position", "Rows 26 to 50");
+    browser.awaitText("#position", "Rows 1 to 25");
+    assertThat(browser.textOf("#columns"))
+        .isEqualTo("key\ttenant\tstatus\ttask\tattempts\tsubmitted");
+    browser.click("#next");
+    browser.awaitText("#position", "Rows 26 to 50");
+    browser.click("#next");
+    browser.awaitText("#position", "Rows 51 to 60 of 60");
+    assertThat(browser.textOf("#next[aria-disabled=true]")).isEqualTo("Next");
+    browser.click("#previous");
+    browser.awaitText("#position", "Rows 26 to 50");
     assertThat(keys()).startsWith("26,27,");
-    click("#reverse");
-    awaitText("#position", "Rows 1 to 25");
+    browser.click("#reverse");
+    browser.awaitText("#position", "Rows 1 to 25");
     assertThat(keys()).startsWith("60,59,");
   }
 
   @Test
   void goesToAKeyAndOpensItsRow() throws Exception {
     open("groups/main/tables.html", 1100, true);
-    awaitText("#position", "Rows 1 to 25");
+    browser.awaitText("#position", "Rows 1 to 25");
 
     search("17", "");
-    awaitText("#row[open]", "jobs 17");
-    assertThat(textOf("#parts")).contains("status\nFAILED", "attempts\n5");
+    browser.awaitText("#row[open]", "jobs 17");
+    assertThat(browser.textOf("#parts")).contains("status\nFAILED", "attempts\n5");
     browser.screenshot("row");
-    click("#close");
+    browser.click("#close");
     search("0", "");
-    awaitText("#message", "No row has this key");
+    browser.awaitText("#message", "No row has this key");
     search("seventeen", "");
-    awaitText("#message", "a key of jobs is a whole number");
+    browser.awaitText("#message", "a key of jobs is a whole number");
     assertThat(keys()).isEmpty();
   }
 
   @Test
   void findsRowsThroughAnIndex() throws Exception {
     open("tables.html", 1100, false);
-    awaitText("#sources .index", "standing");
-    click("#sources .index");
-    awaitText("#title", "jobs by standing");
+    browser.awaitText("#sources .index", "standing");
+    browser.click("#sources .index");
+    browser.awaitText("#title", "jobs by standing");
 
     search("", "[\"acme\",\"FAILED\"]");
 
-    awaitText("#position", "Rows 1 to 7 of 7");
+    browser.awaitText("#position", "Rows 1 to 7 of 7");
     assertThat(keys()).isEqualTo("3,10,17,31,38,45,59");
     browser.screenshot("tables-page");
   }
@@ -206,18 +190,18 @@ class TablesPageTest {
   void showsTextsAsTextAndKeepsWideRowsOnThePage() throws Exception {
     for (int width : List.of(1100, 375)) {
       open("tables.html#table=notes", width, false);
-      awaitText("#rows", SCRIPT);
+      browser.awaitText("#rows", SCRIPT);
       assertThat(
               browser.evaluate(
                   "`${document.documentElement.scrollWidth <= innerWidth} ${innerWidth}`"))
           .isEqualTo("true " + width);
       browser.screenshot("wide-" + width);
-      click("#rows button");
+      browser.click("#rows button");
 
-      assertThat(textOf("#parts"))
+      assertThat(browser.textOf("#parts"))
           .contains(
               SCRIPT,
-              "wide".repeat(500) + "\nend\\u202e\\u2060\\u00ad\\ue0041",
+              "wide".repeat(500) + "\nend\\u202e\\u2060\\u00ad\\udb40\\udc41",
               "__proto__",
               "" + Long.MAX_VALUE);
       assertThat(browser.evaluate("`${byId('row').scrollWidth <= byId('row').clientWidth}`"))
@@ -232,14 +216,14 @@ class TablesPageTest {
   void downloadsAllPagesOfTheSelection(@TempDir Path downloads) throws Exception {
     browser.saveDownloadsIn(downloads);
     open("tables.html#table=many", 1100, false);
-    awaitText("#position", "of 1,200");
+    browser.awaitText("#position", "of 1,200");
     search("100", "");
-    awaitText("#row[open]", "many 100");
-    click("#close");
-    click("#next");
-    awaitText("#position", "Rows 26 to 50");
+    browser.awaitText("#row[open]", "many 100");
+    browser.click("#close");
+    browser.click("#next");
+    browser.awaitText("#position", "Rows 26 to 50");
 
-    click("#download");
+    browser.click("#download");
 
     Path file = downloads.resolve("many.csv");
     await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(file) && Files.size(file) > 0);
@@ -247,17 +231,17 @@ class TablesPageTest {
         .hasSize(1101)
         .startsWith("\uFEFFkey,value", "100,é100")
         .endsWith("1199,é1199");
-    awaitText("#message", "many.csv has 1,100 rows.");
+    browser.awaitText("#message", "many.csv has 1,100 rows, from this key to the end.");
   }
 
   @Test
   void showsAnEmptyTableTimersAndACell() throws Exception {
     open("tables.html#table=mails", 1100, false);
-    awaitText("#message", "mails has no rows.");
+    browser.awaitText("#message", "mails has no rows.");
     browser.screenshot("empty");
-    click("a[href$=retries]");
-    awaitText("#rows", "2100-01-01T00:00:00.000Z");
-    click("a[href$=limit]");
-    awaitText("#rows", "Open\t5");
+    browser.click("a[href$=retries]");
+    browser.awaitText("#rows", "2100-01-01T00:00:00Z");
+    browser.click("a[href$=limit]");
+    browser.awaitText("#rows", "Open\t5");
   }
 }

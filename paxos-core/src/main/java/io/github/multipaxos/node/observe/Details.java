@@ -47,7 +47,8 @@ public final class Details implements NodeDetails {
   private record Delays(
       SortedMap<NodeId, Duration> roundTrips,
       SortedMap<NodeId, Duration> toQuorum,
-      SortedSet<NodeId> slow) {}
+      SortedSet<NodeId> slow,
+      Set<NodeId> unheard) {}
 
   private Details(
       NodeStatus status,
@@ -88,7 +89,8 @@ public final class Details implements NodeDetails {
         new Delays(
             Collections.emptySortedMap(),
             Collections.emptySortedMap(),
-            Collections.emptySortedSet()),
+            Collections.emptySortedSet(),
+            Set.of()),
         StateStatistics.empty(),
         Collections.emptySortedSet(),
         new Lagging(Collections.emptySortedSet(), Optional.empty()),
@@ -122,14 +124,20 @@ public final class Details implements NodeDetails {
 
   /**
    * Returns a copy with other {@link #roundTrips}, {@link #quorumDelays} and {@link #slowMembers}.
+   *
+   * @param unheard the members that are {@linkplain #isSilent silent} if they are connected
    */
   public Details withDelays(
-      Map<NodeId, Duration> roundTrips, Map<NodeId, Duration> quorumDelays, Set<NodeId> slow) {
+      Map<NodeId, Duration> roundTrips,
+      Map<NodeId, Duration> quorumDelays,
+      Set<NodeId> slow,
+      Set<NodeId> unheard) {
     Delays copied =
         new Delays(
             Collections.unmodifiableSortedMap(new TreeMap<>(roundTrips)),
             Collections.unmodifiableSortedMap(new TreeMap<>(quorumDelays)),
-            Collections.unmodifiableSortedSet(new TreeSet<>(slow)));
+            Collections.unmodifiableSortedSet(new TreeSet<>(slow)),
+            Set.copyOf(unheard));
     return new Details(
         status, lag, stall, warnings, skipped, copied, statistics, erasing, lagging, snapshotSlots);
   }
@@ -185,6 +193,12 @@ public final class Details implements NodeDetails {
   @Override
   public SortedSet<NodeId> slowMembers() {
     return delays.slow();
+  }
+
+  @Override
+  public boolean isSilent(NodeId peer) {
+    return NodeDetails.super.isSilent(peer)
+        || (delays.unheard().contains(peer) && connected().getOrDefault(peer, false));
   }
 
   /** Returns a copy with other {@link #laggingMembers} and another {@link #pacingMember}. */

@@ -188,6 +188,14 @@ public final class RelayTransport extends ForwardingTransport {
     return routes.hears(member) || routes.to(member) != null;
   }
 
+  /**
+   * Returns the members that have sent nothing for two election timeouts, although their connection
+   * is open. Called by any thread.
+   */
+  public Set<NodeId> unheard() {
+    return routes.silentFor(2 * electionTicks);
+  }
+
   /** Returns what measures the delays of the links (rule K4). */
   public DelayMeter delays() {
     return delays;

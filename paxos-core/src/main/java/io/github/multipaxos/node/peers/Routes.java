@@ -100,6 +100,22 @@ final class Routes {
     return neighbours.values().stream().allMatch(it -> tick - it.lastContactTick > ticks);
   }
 
+  /**
+   * Returns the members without a route whose link is not lost, but has brought no message for more
+   * than so many ticks.
+   */
+  Set<NodeId> silentFor(int ticks) {
+    Set<NodeId> silent = new TreeSet<>();
+    neighbours.forEach(
+        (member, neighbour) -> {
+          long contact = neighbour.lastContactTick;
+          if (contact != NEVER && tick - contact > ticks && to(member) == null) {
+            silent.add(member);
+          }
+        });
+    return silent;
+  }
+
   /** Stores a member's route advertisement. */
   void onAdvertisement(NodeId from, Reachability advertised) {
     Neighbour neighbour = neighbours.get(from);

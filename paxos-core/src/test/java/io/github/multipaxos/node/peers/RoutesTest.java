@@ -7,6 +7,7 @@ import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.peers.Routes.Route;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,6 +34,19 @@ class RoutesTest {
   private void tells(NodeId from, Set<NodeId> heard, Map<NodeId, Integer> hops) {
     routes.onContact(from);
     routes.onAdvertisement(from, new Reachability(new TreeSet<>(heard), new TreeMap<>(hops)));
+  }
+
+  @Test
+  void aMemberIsSilentOnlyIfItsLinkIsOpenAndNobodyRelays() {
+    List.of(TWO, THREE, FOUR).forEach(it -> tells(it, nodes(1), Map.of()));
+    routes.onLost(FOUR);
+    routes.update(2 * SILENT_TICKS);
+    assertThat(routes.silentFor(2 * SILENT_TICKS)).isEmpty();
+
+    tells(FIVE, nodes(1, 3), Map.of(THREE, 1));
+    routes.update(2 * SILENT_TICKS + 1);
+
+    assertThat(routes.silentFor(2 * SILENT_TICKS)).containsExactly(TWO);
   }
 
   @Test

@@ -204,7 +204,7 @@ class ReportsTest {
         .isEqualTo(
             lines(
                 header,
-                "acme,-2.50,9223372036854775807,1970-01-01T00:00:00Z,AQI=,\"[\"\"a\"\",\"\"b\"\"]\",Köln,"
+                "acme,-2.50,\"=\"\"9223372036854775807\"\"\",1970-01-01T00:00:00Z,AQI=,\"[\"\"a\"\",\"\"b\"\"]\",Köln,"
                     + "\"{\"\"city\"\":\"\"Bonn\"\",\"\"earlier\"\":null}\",k",
                 bare));
     assertThat(csv("get accounts bare")).isEqualTo(lines(header, bare));
@@ -212,7 +212,7 @@ class ReportsTest {
     assertThat(csv("scan payments"))
         .isEqualTo(lines("key,value.@class,last,cents", "1,Card,1234,5", "2,Cash,,7"));
     assertThat(csv("get ends 2")).isEqualTo(lines("key,deadline", "2,parked"));
-    assertThat(csv("scan tokens")).matches("value\r\n\\d+\r\n");
+    assertThat(csv("scan tokens")).matches("value\r\n\"=\"\"\\d{16}\"\"\"\r\n");
   }
 
   @Test
@@ -250,6 +250,7 @@ class ReportsTest {
         .contains("remove --json");
     assertThat(member.failure(64, "scan", "many", "--format=csv", "--count"))
         .contains("remove --format");
+    assertThat(member.failure(64, "get", "keys", "{tenant:acme}")).contains("single quotes");
     assertThat(member.failure(1, "get", "accounts", "x", "--format=csv")).contains("no such row");
     assertThat(member.http("GET /tables/many/rows?format=xml")).startsWith("HTTP/1.1 400");
     assertThat(member.http("GET /tables/many/rows?format=csv", "Accept: text/plain"))

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the key of {@link Action#ROW}; null for a component without keys
  * @param from the inclusive lower bound
  * @param to the exclusive upper bound
- * @param after the {@link RowSource.Page#next} of the previous page
+ * @param after the {@link RowSource.Page#next} or {@link RowSource.Page#previous} of another page
  * @param limit the most rows of the page; a count ignores it
  * @param format how the rows are shown
  * @param json turns a text into maps, lists and texts, with each number or boolean as its text. It

@@ -36,6 +36,8 @@ public abstract class RowSource {
    * @param columns the path within a row to each column of CSV; empty for another format
    * @param rows the rows in the requested format, with the present names; none for a count
    * @param count the number of the rows that were read or counted
+   * @param previous where the page before this one begins, if that is read in the other direction;
+   *     null if this page has no rows, or is the first of its scan
    * @param next where the next page begins; null if no row follows
    * @param slot the last slot that the read has seen
    */
@@ -47,6 +49,7 @@ public abstract class RowSource {
       List<List<String>> columns,
       List<Map<String, @Nullable Object>> rows,
       long count,
+      byte @Nullable [] previous,
       byte @Nullable [] next,
       long slot) {}
 }

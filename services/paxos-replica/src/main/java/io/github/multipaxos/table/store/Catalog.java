@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Its methods take a version between two calls, and return the work that any thread may do.
  */
 public final class Catalog {
+  private static final List<List<String>> TOKEN_COLUMNS = List.of(List.of("value"));
+
   private final List<Schema.Part> parts;
   private final Object[] owners;
   private final Journal journal;
@@ -65,6 +67,7 @@ public final class Catalog {
         int rows = ((TokenSource) owners[i]).version().last() == 0 ? 0 : 1;
         Map<String, Object> tokens = head(name, "tokens", rows, 0);
         tokens.put("value", "Long");
+        tokens.put("columns", TOKEN_COLUMNS);
         all.add(() -> tokens);
       }
     }
@@ -93,7 +96,7 @@ public final class Catalog {
       json.put("keyForm", KeyText.formOf(rows.keys()));
     }
     json.put("value", plain(rows).valueType());
-    json.put("hasRecords", plain(rows).hasRecords());
+    json.put("columns", plain(rows).valueColumns());
     if (!rows.indexes().isEmpty()) {
       json.put("indexes", rows.indexes().stream().map(Catalog::describe).toList());
     }
@@ -150,9 +153,10 @@ public final class Catalog {
         name,
         false,
         false,
-        request.format() == Format.CSV ? List.of(List.of("value")) : List.of(),
+        request.format() == Format.CSV ? TOKEN_COLUMNS : List.of(),
         isShown ? List.of(row) : List.of(),
         last == 0 ? 0 : 1,
+        null,
         null,
         slot);
   }

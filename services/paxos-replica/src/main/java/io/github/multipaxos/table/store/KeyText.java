@@ -81,8 +81,7 @@ record KeyText(Keys order, String owner, Function<String, @Nullable Object> json
     boolean mayBeJson = text.matches("(?s)" + start + ".*");
     Object parsed = mayBeJson ? json.apply(text) : null;
     if (mayBeJson && parsed == null && !order.isNatural()) {
-      throw new IllegalArgumentException(
-          "this is not valid JSON, which a shell keeps only between single quotes; " + expected());
+      throw new IllegalArgumentException("this is not valid JSON; " + expected());
     }
     return parsed == null ? text : parsed;
   }

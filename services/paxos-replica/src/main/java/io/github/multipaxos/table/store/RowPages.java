@@ -61,7 +61,7 @@ final class RowPages {
     if (at < 0) {
       throw new IllegalArgumentException(
           names.isEmpty()
-              ? name + " has no index; 'paxos tables' shows which tables have one"
+              ? name + " has no index; the list of tables shows which ones have one"
               : name + " has no such index; it has " + String.join(", ", names));
     } else if (rows.indexes().get(at).function().mayRevealSecrets()) {
       throw new IllegalArgumentException(
@@ -146,9 +146,9 @@ final class RowPages {
     Tree tree = index == null ? rows.tree() : index.entries().tree();
     List<Map<String, @Nullable Object>> found = new ArrayList<>();
     if (isCount && !tree.isOnDisk()) {
-      return page(found, tree.count(range), null, slot);
+      return page(found, tree.count(range), null, null, slot);
     } else if (isCount && index == null && range.isAll()) {
-      return page(found, rows.size(), null, slot);
+      return page(found, rows.size(), null, null, slot);
     }
     Tree.Cursor row =
         index != null && !isCount
@@ -159,6 +159,7 @@ final class RowPages {
     int limit = Math.min(request.limit(), MAX_ROWS);
     long count = 0;
     long bytes = 0;
+    byte[] previous = null;
     Object last = null;
     while (row.advance()) {
       if (!isCount) {
@@ -170,18 +171,21 @@ final class RowPages {
           if (last == null) {
             throw new IllegalStateException(refusalOf(shown.get("key")), e);
           }
-          return page(found, count, sortBytesOf(last), slot);
+          return page(found, count, previous, sortBytesOf(last), slot);
         }
         found.add(shown);
+        if (last == null && request.after() != null) {
+          previous = sortBytesOf(row.key());
+        }
       }
       count++;
       last = row.key();
       if ((count >= MIN_TIMED_ROWS && isTimeUp.getAsBoolean())
           || (!isCount && (count >= limit || bytes >= MAX_BYTES))) {
-        return page(found, count, row.advance() ? sortBytesOf(last) : null, slot);
+        return page(found, count, previous, row.advance() ? sortBytesOf(last) : null, slot);
       }
     }
-    return page(found, count, null, slot);
+    return page(found, count, previous, null, slot);
   }
 
   private static Object primaryKey(Tree.Cursor entry) {
@@ -275,12 +279,17 @@ final class RowPages {
   }
 
   private Page page(
-      List<Map<String, @Nullable Object>> found, long count, byte @Nullable [] next, long slot) {
+      List<Map<String, @Nullable Object>> found,
+      long count,
+      byte @Nullable [] previous,
+      byte @Nullable [] next,
+      long slot) {
     List<List<String>> columns = new ArrayList<>();
     if (request.format() == Format.CSV) {
       columns.addAll(hasKeys() ? plain.keyColumns() : List.of());
       columns.addAll(plain.valueColumns());
     }
-    return new Page(name, hasDeadlines(), plain.hasRecords(), columns, found, count, next, slot);
+    return new Page(
+        name, hasDeadlines(), plain.hasRecords(), columns, found, count, previous, next, slot);
   }
 }
