@@ -125,7 +125,7 @@ public final class Details implements NodeDetails {
   /**
    * Returns a copy with other {@link #roundTrips}, {@link #quorumDelays} and {@link #slowMembers}.
    *
-   * @param unheard the members that are {@linkplain #isSilent silent} if they are connected
+   * @param unheard the members that have sent nothing lately, for {@link #isSilent}
    */
   public Details withDelays(
       Map<NodeId, Duration> roundTrips,
@@ -197,8 +197,9 @@ public final class Details implements NodeDetails {
 
   @Override
   public boolean isSilent(NodeId peer) {
+    boolean wouldWarn = role() == Role.LEADER && members().membership().voters().contains(peer);
     return NodeDetails.super.isSilent(peer)
-        || (delays.unheard().contains(peer) && connected().getOrDefault(peer, false));
+        || (!wouldWarn && delays.unheard().contains(peer) && connected().getOrDefault(peer, false));
   }
 
   /** Returns a copy with other {@link #laggingMembers} and another {@link #pacingMember}. */

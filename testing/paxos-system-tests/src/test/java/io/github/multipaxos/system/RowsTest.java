@@ -205,6 +205,26 @@ class RowsTest {
     }
 
     @Test
+    void goesBackFromTheFirstRowOfALaterPage() throws IOException {
+      for (String scan : List.of("", "index=tenant&")) {
+        String rows = "GET /tables/jobs/rows?" + scan;
+        String first = member.http(rows + "limit=1");
+        String second = member.http(rows + "limit=2&after=" + header("Paxos-Next", first));
+        String back = "reverse&after=" + header("Paxos-Previous", second);
+
+        assertThat(first).doesNotContain("Paxos-Previous");
+        assertThat(member.http(rows + back))
+            .contains("Paxos-Count: 1\r")
+            .endsWith(first.substring(first.indexOf("\r\n\r\n")));
+        assertThat(member.http("GET /tables/jobs/count?" + scan + back)).contains("{\"count\":1}");
+      }
+    }
+
+    private static String header(String name, String answer) {
+      return answer.replaceAll("(?s).*" + name + ": (\\S+).*", "$1");
+    }
+
+    @Test
     void showsARowUnderItsPresentNames() {
       String job = "'value':{'tenant':'acme','status':'FAILED'}}";
 
