@@ -68,6 +68,17 @@ class GroupOptionTest {
   }
 
   @Test
+  void namesTheOptionForTheRowsOfAHostWithoutAMainGroup() throws IOException {
+    try (MemoryHost host = new MemoryHost().start("orders");
+        OperationsServer page = host.serve(OPTIONS)) {
+      page.showRows();
+
+      assertThat(terminal.ask(page, "tables")).isEqualTo(75);
+      assertThat(terminal.err()).contains("no main group", "--group NAME");
+    }
+  }
+
+  @Test
   void takesALoneNodeForTheMainGroup() throws IOException {
     try (Total.Cluster cluster = Total.cluster(1);
         OperationsServer page = OperationsServer.start(cluster.node(1), OPTIONS)) {
