@@ -98,7 +98,7 @@ public final class ServiceCommand implements Callable<Integer> {
   @Option(
       names = "--http",
       description =
-          "Compare the remote client with W connections to the status port of the leader, and"
+          "Compare the remote client with W connections to the port for calls of the leader, and"
               + " leave out PostgreSQL and the embedded caller. W may be at most 200.")
   private boolean isHttp;
 
