@@ -54,13 +54,14 @@ func untilAnswered(topUp service.TopUp, key string) *service.Receipt {
 func topUp(running context.Context, account string, credit string) {
 	amount, _ := new(big.Rat).SetString(credit)
 	id, _ := strconv.ParseInt(account, 10, 64)
+	owner := id
 	balance := new(big.Rat)
 	last := service.Receipt{
 		Id:      account,
 		Payment: service.PaymentCardAsPayment(service.NewPaymentCard("Card", account)),
 	}
 	for running.Err() == nil {
-		last = *untilAnswered(*service.NewTopUp(account, last.Id, credit, last.Payment), last.Id)
+		last = *untilAnswered(*service.NewTopUp(owner, last.Id, credit, last.Payment), last.Id)
 		id++
 		balance.Add(balance, amount)
 		if last.Id != strconv.FormatInt(id, 10) || last.Balance != balance.FloatString(2) ||

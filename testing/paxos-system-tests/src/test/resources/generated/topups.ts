@@ -39,7 +39,9 @@ async function topUp(account: string): Promise<void> {
   const payment: Payment = { atClass: "Card", number: account };
   let last: Receipt = { id: account, balance: "0.00", payment };
   for (let count = 1n; isRunning; count++) {
-    const request = { account, lastReceipt: last.id, credit, payment: last.payment };
+    // A long that no double holds travels in quotes.
+    const owner = account as unknown as number;
+    const request = { account: owner, lastReceipt: last.id, credit, payment: last.payment };
     last = await untilAnswered(request, last.id);
     if (
       BigInt(last.id) !== BigInt(account) + count ||

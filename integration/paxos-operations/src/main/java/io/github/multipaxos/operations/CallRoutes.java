@@ -12,6 +12,7 @@ import io.github.multipaxos.client.port.HttpPort.Callers;
 import io.github.multipaxos.client.port.HttpPort.Group;
 import io.github.multipaxos.client.port.Problem;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.operations.json.OpenApi;
 import io.github.multipaxos.operations.json.PlainJson;
 import java.util.Collection;
 import java.util.Map;
@@ -86,9 +87,10 @@ final class CallRoutes {
         checkReader(exchange);
         Collection<RequestType> types = groupOf(group).calls().requests().values();
         exchange.send(exchange.wantsText() ? RequestList.text(types) : RequestList.json(types));
-      } else if (name.equals(OpenApiDocument.NAME)) {
+      } else if (name.equals("openapi.json")) {
         checkReader(exchange);
-        exchange.send(OpenApiDocument.of(groupOf(group).calls(), path.group(1)));
+        String document = OpenApi.documentOf(groupOf(group).calls(), path.group(1));
+        exchange.send(new HttpAnswer(200, HttpAnswer.JSON, document));
       } else {
         String principal = checkCaller(exchange);
         call(exchange, principal, groupOf(group), name);

@@ -85,11 +85,11 @@ class PlainTypeTest {
           medium         | 2.0                          | 2
           medium         | "-2"                         | -2
           year           | "2030"                       | 2030
-          large          | 9007199254740993             | "9007199254740993"
-          large          | "-9223372036854775808"       | "-9223372036854775808"
+          large          | 9007199254740993             | 9007199254740993
+          large          | "-9223372036854775808"       | -9223372036854775808
           huge           | 18446744073709551617         | "18446744073709551617"
           huge           | "1e3"                        | "1000"
-          tokens         | 7                            | "7"
+          tokens         | "7"                          | 7
           twice          | "0.1"                        | 0.1
           twice          | "-0"                         | -0.0
           twice          | 0.10000000000000001          | 0.1
@@ -209,13 +209,13 @@ class PlainTypeTest {
       @DefaultValue("NaN") double score) {}
 
   @Test
-  void theSchemaOfANumberThatADoubleCannotHoldIsAString() {
+  void theSchemaOfANumberOfAnySizeIsAString() {
     PlainSchemas named = new PlainSchemas(List.of());
     var _ = plain(Amounts.class).schema(named);
 
     assertThat(PlainJson.write(named.byName()).replace('"', '\''))
         .contains(
-            "'id':{'type':'string','format':'int64','default':'7'}",
+            "'id':{'type':'integer','format':'int64','default':7}",
             "'huge':{'type':'string','description':'An integer of any size.'}",
             "'exact':{'type':'string','description':'A decimal number, such as 2.50.','default':'2.50'}")
         .doesNotContain("'default':'NaN'");

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbers of plain JSON. Each is read with or without quotes. Those that a double cannot hold
- * are written in quotes, because generated clients would round them.
+ * The numbers of plain JSON. Each is read with or without quotes. Those for which most languages
+ * have no type are written in quotes, because generated clients would round them.
  */
 final class JsonNumbers {
 
@@ -63,10 +63,9 @@ final class JsonNumbers {
             AsName.NEVER));
     addBinary(Double.class, "double", Double::valueOf);
     addBinary(Float.class, "float", Float::valueOf);
-    addQuoted(Long.class, "format", "int64");
-    addQuoted(BigInteger.class, "description", "An integer of any size.");
+    addQuoted(BigInteger.class, "An integer of any size.");
     // With the format decimal or number, OpenAPI Generator makes a float64 of it in Go.
-    addQuoted(BigDecimal.class, "description", "A decimal number, such as 2.50.");
+    addQuoted(BigDecimal.class, "A decimal number, such as 2.50.");
   }
 
   private JsonNumbers() {}
@@ -76,14 +75,14 @@ final class JsonNumbers {
     return (mayQuote && QUOTED.containsKey(type) ? QUOTED : BARE).get(type);
   }
 
-  private static void addQuoted(Class<?> type, String keyword, String value) {
+  private static void addQuoted(Class<?> type, String description) {
     JsonScalar bare = Objects.requireNonNull(BARE.get(type));
     QUOTED.put(
         type,
         new JsonScalar(
             JsonNumbers::textOf,
             bare.reader(),
-            JsonShape.object("type", "string", keyword, value),
+            JsonShape.object("type", "string", "description", description),
             String.valueOf(bare.sample()),
             bare.asName()));
   }

@@ -20,9 +20,8 @@ public interface PlainType {
   String TYPE_FIELD = "@class";
 
   /**
-   * Returns the tree of a value, which may have a null anywhere. Its numbers are finite, and a
-   * double holds each exactly. A {@code long}, a {@code BigInteger} and a {@code BigDecimal} are
-   * texts.
+   * Returns the tree of a value, which may have a null anywhere. Its numbers are finite. A {@code
+   * BigInteger} and a {@code BigDecimal} are texts.
    *
    * @throws IllegalArgumentException if an accessor or a converter fails, or the value contains
    *     itself

@@ -137,7 +137,7 @@ class CallsTest {
         List.of(
             "{'limits':{'a':1,'b':2},'tags':['x','y']}",
             "{'tags':['y','x'],'limits':{'b':2,'a':1}}")) {
-      assertThat(caller.call("Label", json, KEY + "label").result()).isEqualTo("'" + slot + "'");
+      assertThat(caller.call("Label", json, KEY + "label").result()).isEqualTo(slot);
     }
   }
 

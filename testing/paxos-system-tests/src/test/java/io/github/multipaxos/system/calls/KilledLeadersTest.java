@@ -3,22 +3,16 @@ package io.github.multipaxos.system.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.system.calls.Caller.Answer;
-import io.github.multipaxos.testkit.process.Child;
-import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.Wait;
-import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,63 +24,19 @@ class KilledLeadersTest {
   private static final int KILLS = 6;
   private static final int SCRIPTS = 8;
 
-  private final String members = Loopback.members(3).toString();
-  private final List<Integer> ports = Stream.generate(Loopback::freePort).limit(6).toList();
-  private final ConcurrentHashMap<Integer, Child> processes = new ConcurrentHashMap<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicInteger credited = new AtomicInteger();
   private final AtomicInteger inDoubt = new AtomicInteger();
   private volatile boolean isEnding;
+
+  private MemberProcesses members;
 
   @TempDir Path directory;
 
   @AfterEach
   void stop() {
     threads.shutdownNow();
-    processes.values().forEach(Child::close);
-  }
-
-  private void start(int id) throws IOException {
-    Jvm member =
-        Jvm.small(96)
-            .main(Credits.class)
-            .add("id=" + id, "members=" + members, "data=" + directory.resolve("data-" + id))
-            .add("segment-bytes=1m", "serve.http.listen=127.0.0.1:" + port(id))
-            .add("status.listen=127.0.0.1:" + port(3 + id));
-    processes.put(id, member.start(Files.createTempFile(directory, "member-" + id, ".log")));
-  }
-
-  /** The ports for calls come first, and then the status ports. */
-  private int port(int id) {
-    return ports.get(id - 1);
-  }
-
-  private String get(int id, String path) {
-    try (Caller caller = new Caller(port(3 + id))) {
-      return caller.ask("GET " + path).body();
-    } catch (IOException e) {
-      return "";
-    }
-  }
-
-  private void awaitAllReady() {
-    Wait.await("all members are ready")
-        .until(() -> Stream.of(1, 2, 3).allMatch(id -> get(id, "/ready").startsWith("ready")));
-  }
-
-  private int leader() {
-    AtomicInteger leader = new AtomicInteger();
-    Wait.await("a leader")
-        .until(
-            () -> {
-              for (int id = 1; id <= 3; id++) {
-                if (get(id, "/status").contains("'leader':" + id)) {
-                  leader.set(id);
-                }
-              }
-              return leader.get() != 0;
-            });
-    return leader.get();
+    members.close();
   }
 
   /** Returns the number of its top-ups, each of which must have raised the balance by one. */
@@ -105,7 +55,7 @@ class KilledLeadersTest {
   private String untilAnswered(String name, String json, String... headers)
       throws InterruptedException {
     while (true) {
-      try (Caller caller = new Caller(port(ThreadLocalRandom.current().nextInt(1, 4)))) {
+      try (Caller caller = new Caller(members.port(ThreadLocalRandom.current().nextInt(1, 4)))) {
         inDoubt.incrementAndGet(); // It stays counted if the connection breaks.
         Answer answer = caller.call(name, json, headers);
         if (answer.status() != 504) {
@@ -123,9 +73,7 @@ class KilledLeadersTest {
 
   @Test
   void eachTopUpIsCreditedOnce() throws Exception {
-    for (int id = 1; id <= 3; id++) {
-      start(id);
-    }
+    members = new MemberProcesses(Credits.class, directory);
     List<Future<Integer>> scripts = new ArrayList<>();
     for (int script = 0; script < SCRIPTS; script++) {
       String tenant = "t" + script;
@@ -133,15 +81,13 @@ class KilledLeadersTest {
     }
 
     for (int kill = 0; kill < KILLS; kill++) {
-      awaitAllReady();
+      members.awaitAllReady();
       int goal = credited.get() + 100;
       Wait.await("further top-ups")
           .until(() -> credited.get() >= goal || scripts.stream().anyMatch(Future::isDone));
-      int leader = leader();
-      processes.get(leader).kill();
-      start(leader);
+      members.restartLeader();
     }
-    awaitAllReady();
+    members.awaitAllReady();
     isEnding = true;
 
     for (int script = 0; script < SCRIPTS; script++) {

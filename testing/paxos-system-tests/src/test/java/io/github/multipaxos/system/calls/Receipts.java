@@ -9,6 +9,7 @@ import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.text.Settings;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,29 +22,34 @@ final class Receipts extends TableMachine<Receipts.State, Receipts.Request, Obje
 
   sealed interface Payment {}
 
-  record Card(long number) implements Payment {}
+  record Card(String number) implements Payment {}
 
   record Cash() implements Payment {}
 
   /** The ids follow that of the account. Older clients do not know the note. */
-  record Receipt(Optional<String> note, long id, BigDecimal balance, Payment payment) {}
+  record Receipt(Optional<String> note, BigInteger id, BigDecimal balance, Payment payment) {}
 
   sealed interface Request {}
 
   /** Takes only the id of the last receipt, so a top-up that runs twice is refused. */
-  record TopUp(long account, long lastReceipt, BigDecimal credit, Payment payment)
+  record TopUp(long account, BigInteger lastReceipt, BigDecimal credit, Payment payment)
       implements Request, Command<Receipts, Receipt> {
     @Override
     public Receipt applyTo(Receipts machine, Moment at) {
       Table<Long, Receipt> receipts = machine.state().lastByAccount();
       Receipt last =
           receipts.getOrDefault(
-              account, new Receipt(Optional.empty(), account, BigDecimal.ZERO, payment));
-      if (last.id() != lastReceipt) {
+              account,
+              new Receipt(Optional.empty(), BigInteger.valueOf(account), BigDecimal.ZERO, payment));
+      if (!last.id().equals(lastReceipt)) {
         throw new RefusedException("the last receipt is " + last.id()).withCode("NOT_LAST");
       }
       Receipt next =
-          new Receipt(Optional.of("thanks"), last.id() + 1, last.balance().add(credit), payment);
+          new Receipt(
+              Optional.of("thanks"),
+              last.id().add(BigInteger.ONE),
+              last.balance().add(credit),
+              payment);
       receipts.put(account, next);
       return next;
     }
