@@ -189,7 +189,7 @@ spec:
         {{- if .Values.calls }}
         - name: PAXOS_SERVE_HTTP_LISTEN
           value: 0.0.0.0:8082
-        {{- if not (regexMatch "PAXOS_(PASSWORD|SERVE_(PASSWORD|TLS|SSL|TRUSTED))" (keys $env | join " ")) }}
+        {{- if ne (toString .Values.calls) "own" }}
         - name: PAXOS_SERVE_PASSWORD # with a password, no certificate of the members' authority opens the port
           valueFrom:
             secretKeyRef:

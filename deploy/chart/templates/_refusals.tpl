@@ -14,12 +14,15 @@
   {{- fail "the ports 7001 and 8081 are for the members and the status page: choose another port" -}}
 {{- end -}}
 {{- if and .Values.calls (ne .Values.program "application") -}}
-  {{- fail "calls=true is for an application with a TableMachine: set program=application, or remove it" -}}
+  {{- fail "calls is for an application with a TableMachine: set program=application, or remove it" -}}
 {{- end -}}
 {{- if and .Values.calls (or (eq (include "multipaxos.port" .) "8082") (hasKey (.Values.env | default dict) "PAXOS_SERVE_HTTP_LISTEN")) -}}
-  {{- fail "with calls=true, the chart opens the port 8082 itself: choose another port, and remove env.PAXOS_SERVE_HTTP_LISTEN" -}}
+  {{- fail "with calls, the chart opens the port 8082 itself: choose another port, and remove env.PAXOS_SERVE_HTTP_LISTEN" -}}
 {{- end -}}
 {{- range $key, $_ := .Values.env -}}
+  {{- if and (eq (toString $.Values.calls) "true") (regexMatch "^PAXOS_(PASSWORD|SERVE_(PASSWORD|TLS|SSL|TRUSTED|CERTIFICATES))" $key) -}}
+    {{- fail (printf "with calls=true, the chart sets the password and the TLS of the clients: remove env.%s, or set calls=own" $key) -}}
+  {{- end -}}
   {{- if regexMatch "^(FLEET_NAMESPACE|KV_(BOOTSTRAP|PASSWORD)|PAXOS_(FLEET_.*|CLUSTER|DATA|BOOTSTRAP|TLS_(CERT|KEY|CA_CERT)_FILE|STATUS_(LISTEN|TLS|PASSWORD)))$" $key -}}
     {{- fail (printf "env.%s is set by the chart: remove it, and see values.yaml for what you can choose" $key) -}}
   {{- end -}}

@@ -145,6 +145,7 @@ abstract class WebPort {
         return new Failure(
             Endpoint.UNREACHABLE,
             ("%s: its certificate is not trusted (%s). Check that it"
+                    + (kind.namesHost() ? " names that host, that it" : "")
                     + " has not expired, and that its authority is in the file of --tls-ca-cert-file"
                     + " or PAXOS_TLS_CA_CERT_FILE")
                 .formatted(cannotReach(), cause.getMessage()));

@@ -161,14 +161,6 @@ final class Exchange {
     onEnd = task;
   }
 
-  private boolean end() {
-    boolean isFirst = !hasEnded.getAndSet(true);
-    if (isFirst) {
-      onEnd.run();
-    }
-    return isFirst;
-  }
-
   /**
    * Takes room for the answer, in place of what it has, until the socket has taken the answer.
    * Returns false if there is none. Called by any thread.
@@ -227,9 +219,16 @@ final class Exchange {
 
   /** Answers with headers that only this answer has. */
   void send(HttpAnswer answer, Map<String, String> own) {
-    if (!end()) {
-      return;
+    if (!hasEnded.getAndSet(true)) {
+      try {
+        connection.finish(responseOf(answer, own), this::release);
+      } finally {
+        onEnd.run(); // last, because a port that closes waits only for this
+      }
     }
+  }
+
+  private FullHttpResponse responseOf(HttpAnswer answer, Map<String, String> own) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
@@ -239,7 +238,7 @@ final class Exchange {
                 : Unpooled.wrappedBuffer(answer.body()));
     response.headers().set(headers(answer.type(), answer.body().length));
     own.forEach(response.headers()::set);
-    connection.finish(response, this::release);
+    return response;
   }
 
   /** Begins an answer whose content is too large for the memory. Blocks like {@link #stream}. */
@@ -260,7 +259,9 @@ final class Exchange {
 
   /** Closes the connection, so that the client notices a missing or incomplete answer. */
   void abort() {
-    var _ = end();
+    if (!hasEnded.getAndSet(true)) {
+      onEnd.run();
+    }
     release();
     HttpConnection.abort(connection.channel());
   }

@@ -409,6 +409,18 @@ class HttpListenerTest {
   }
 
   @Test
+  void anAnswerIsOnItsWayBeforeAPortThatWaitsForItCloses() throws Exception {
+    serveCalls(NEVER, Optional.empty());
+    Socket caller = send("POST /later HTTP/1.1\r\n\r\n");
+    Exchange exchange = postponed.get();
+    exchange.whenEnded(server::close);
+
+    exchange.send(HttpAnswer.text("done"));
+
+    assertThat(rest(caller)).endsWith("done");
+  }
+
+  @Test
   void anEncryptedConnectionStaysOpenAfterACall() throws Exception {
     X509Bundle identity =
         new CertificateBuilder().subject("CN=a").setIsCertificateAuthority(true).buildSelfSigned();

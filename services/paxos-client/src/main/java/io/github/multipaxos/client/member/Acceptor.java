@@ -54,7 +54,7 @@ final class Acceptor {
 
   static final int MAX_STRANGERS = 1024;
   private static final long STRANGER_NANOS = 1_000_000_000;
-  private static final long RELOAD_SECONDS = 10;
+  static final long RELOAD_SECONDS = 10;
   private static final int BACKLOG = 4096;
   private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(16 << 10, 32 << 10);
 

@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>At most 1,024 connections may wait to authenticate, and the first message of a connection
  *       may have 4 KiB. Beyond that, the member closes connections.
- *   <li>The member checks at most five wrong passwords a second from one address.
+ *   <li>The member checks at most five wrong passwords a second from one address. The port for
+ *       calls has no such limit, and therefore needs long passwords.
  *   <li>A {@code Query} runs for at most 60 s, even with a longer timeout. It then fails with
  *       {@code QUERY_NOT_REPEATED}.
  *   <li>A result may have 2 MiB. Beyond that, a query fails with {@code TOO_LARGE}. A command is
@@ -410,8 +411,8 @@ public final class ClientServer implements AutoCloseable {
             "serve.certificates needs TLS; set serve.tls.cert-file, serve.tls.key-file and"
                 + " serve.tls.ca-cert-file too. In code, acceptCertificates() needs tls(…)");
       }
-      UnusedSettings.ofClientPort(
-          NodeHandle.of(Objects.requireNonNull(endpoint).node()).settings(), !passwords.isEmpty());
+      Settings settings = NodeHandle.of(Objects.requireNonNull(endpoint).node()).settings();
+      UnusedSettings.ofClientPort(settings, !passwords.isEmpty());
       InetSocketAddress wanted =
           listenAddress(host, Objects.requireNonNullElse(port, DEFAULT_PORT));
       Load load = new Load(limits());
@@ -421,9 +422,16 @@ public final class ClientServer implements AutoCloseable {
         return listen(wanted, gates, load);
       }
       HttpCallers callers = new HttpCallers(gates, logins(), tls, isTrusted);
+      boolean takesOnlyCalls = host == null && port == null;
+      if (takesOnlyCalls) {
+        settings.refuse(
+            key -> key.matches("serve\\.(addresses|max-.*|.*-timeout)"),
+            "has no effect on calls over HTTP; remove it, or set "
+                + settings.nameOf("serve.listen"));
+      }
       InetSocketAddress ofCalls =
           callers.listen(listenAddress(http.getHostString(), http.getPort()));
-      if (host == null && port == null) {
+      if (takesOnlyCalls) {
         return new ClientServer(load, ofCalls, callers::close);
       }
       try {

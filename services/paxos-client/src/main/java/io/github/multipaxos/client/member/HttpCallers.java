@@ -5,6 +5,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.port.CallSource;
 import io.github.multipaxos.client.port.HttpPort;
 import io.github.multipaxos.client.port.Ports;
+import io.github.multipaxos.logging.AsyncLogger;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the port for calls the passwords, the certificates, the groups and the authorizers of the
- * port for remote clients, so that neither port is a way around the other (rule SV14).
+ * port for remote clients, so that a client has the same rights on both (rule SV14).
  */
 final class HttpCallers implements HttpPort.Callers {
 
@@ -33,6 +35,32 @@ final class HttpCallers implements HttpPort.Callers {
     @Override
     public void authorize(String principal, Object request) {
       gate.authorize(principal, request);
+    }
+  }
+
+  /** Asks for a context as seldom as the port for remote clients does. */
+  private static final class RecentContext implements Supplier<SSLContext> {
+    private final Supplier<SSLContext> source;
+    private SSLContext context;
+    private long askedNanos = System.nanoTime();
+
+    RecentContext(Supplier<SSLContext> source) {
+      this.source = source;
+      this.context = source.get();
+    }
+
+    @Override
+    public synchronized SSLContext get() {
+      if (System.nanoTime() - askedNanos > TimeUnit.SECONDS.toNanos(Acceptor.RELOAD_SECONDS)) {
+        askedNanos = System.nanoTime();
+        try {
+          context = source.get();
+        } catch (RuntimeException e) {
+          AsyncLogger.of(ClientServer.class)
+              .warn("the port for calls keeps its previous TLS context", e);
+        }
+      }
+      return context;
     }
   }
 
@@ -81,10 +109,9 @@ final class HttpCallers implements HttpPort.Callers {
 
   /** Opens the port, and returns its address. */
   synchronized InetSocketAddress listen(InetSocketAddress address) throws IOException {
-    Optional<Supplier<SSLContext>> followed =
-        Optional.ofNullable(tls).map(it -> () -> certificate.follow(it.get()));
-    followed.ifPresent(Supplier::get); // The metric then knows the certificate before any call.
-    port = check(logins).open(address, followed, this);
+    Optional<Supplier<SSLContext>> contexts =
+        Optional.ofNullable(tls).map(it -> new RecentContext(() -> certificate.follow(it.get())));
+    port = check(logins).open(address, contexts, this);
     groups.forEach(it -> Ports.of(it.gate().endpoint().node()).addCertificate(certificate));
     return port.address();
   }

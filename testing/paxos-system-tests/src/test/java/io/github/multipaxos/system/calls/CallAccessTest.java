@@ -141,9 +141,10 @@ class CallAccessTest {
     "serve.password, hunter2, at least 12 characters",
     "serve.http.listen, 192.0.2.1:8082, would serve plain text",
     "serve.http.listen, localhost, needs a host and a port",
+    "serve.max-request-bytes, 4k, no effect on calls",
     "status.calls, true, serve.http.listen"
   })
-  void refusesSettingsThatWouldNotProtectThePort(String key, String value, String advice) {
+  void refusesSettingsThatWouldNotDoWhatTheySay(String key, String value, String advice) {
     assertThatThrownBy(() -> member(Map.of(key, value)).start().close())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(advice)

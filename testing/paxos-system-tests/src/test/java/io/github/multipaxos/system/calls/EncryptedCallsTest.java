@@ -112,7 +112,7 @@ class EncryptedCallsTest {
     };
 
     CallCommandTest.paxosOn("127.0.0.1:" + port, 0, words);
-    assertThat(CallCommandTest.paxosOn("localhost:" + port, 69, words)).contains("not trusted");
+    assertThat(CallCommandTest.paxosOn("localhost:" + port, 69, words)).contains("names that host");
   }
 
   @Test

@@ -193,7 +193,7 @@ class ChartIT {
         .containsEntry(env + "HTTP_LISTEN].value", "0.0.0.0:8082")
         .containsEntry(env + "TLS_CERT_FILE].value", "/tls/tls.crt")
         .containsEntry(env + "PASSWORD].valueFrom.secretKeyRef.key", "clients");
-    assertThat(fields(values + ",env.PAXOS_SERVE_TRUSTED_NETWORK=true").keySet())
+    assertThat(fields(values + ",calls=own").keySet())
         .noneMatch(it -> it.startsWith(env + "TLS") || it.startsWith(env + "PASSWORD"));
     assertThat(render("--set=" + values).orFail())
         .containsPattern("(?s)name: kv-clients.*port: 8082\\s+targetPort: calls");
@@ -248,6 +248,7 @@ class ChartIT {
     "program=redis, coordination-server",
     "port=7001, choose another port",
     "calls=true, set program=application",
+    "'program=application,calls=true,env.PAXOS_SERVE_CERTIFICATES=true', set calls=own",
     "address=db-{}.db:7001, must begin with kv-{}.kv",
     "env.PAXOS_DATA=/elsewhere, is set by the chart",
     "pod.volumes=none, is set by the chart",
