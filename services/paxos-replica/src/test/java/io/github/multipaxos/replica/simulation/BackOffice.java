@@ -32,9 +32,9 @@ final class BackOffice {
     this.random = random;
   }
 
-  /** Most runs have only one of the two kinds of work, or none. */
+  /** Two runs in three can have jobs, and one in four can have work at a desk. */
   void start() {
-    double jobs = random.pick(List.of(0.0, 0.0, 0.02));
+    double jobs = random.pick(List.of(0.0, 0.02, 0.02));
     double desks = random.pick(List.of(0.0, 0.0, 0.0, 0.015));
     cluster.every(
         Duration.ofSeconds(1),
@@ -59,10 +59,11 @@ final class BackOffice {
             ? Job.Kind.EXPORT
             : random.pick(List.of(Job.Kind.values()).subList(0, mayExport ? 4 : 3));
     long periodMillis = random.between(1000, 2000);
-    long lastsMillis = random.between(12_000, 25_000);
+    // V7 needs ten seconds under a healthy leader. Periodic jobs are few, so they can last longer.
+    long lastsMillis = random.between(12_000, 25_000) * (kind == Job.Kind.PERIODIC ? 2 : 1);
     boolean isCostly = kind == Job.Kind.PERIODIC || random.chance(0.15);
     long nanos = isCostly ? random.between(1_000_000, 10_000_000) : 0;
-    double share = (1 - plan.busyShare()) * random.pick(List.of(0.02, 0.4, 0.4));
+    double share = (1 - plan.busyShare()) * random.pick(List.of(0.02, 0.4, 0.8));
     long fitting = (long) (share * periodMillis * 1_000_000 / (nanos + 2 * plan.rowNanos()));
     long count =
         switch (kind) {
