@@ -25,7 +25,7 @@ port: null
 # as long as its restore makes progress, and is not ready before the port for clients is open.
 awaitPort: auto
 
-# true: an application takes calls over HTTPS, on port 8082 of the service RELEASE-clients. Callers and remote clients then need
+# true: an application takes calls over HTTPS, on port 7201 of the service RELEASE-clients. Callers and remote clients then need
 # the password clients, and see the certificate of the pods. own: the same port, secured by your own settings serve.*.
 # If the application opens no other port, also set awaitPort to false.
 calls: false

@@ -188,7 +188,7 @@ spec:
         {{- $env := .Values.env | default dict }}
         {{- if .Values.calls }}
         - name: PAXOS_SERVE_HTTP_LISTEN
-          value: 0.0.0.0:8082
+          value: 0.0.0.0:7201
         {{- if ne (toString .Values.calls) "own" }}
         - name: PAXOS_SERVE_PASSWORD # with a password, no certificate of the members' authority opens the port
           valueFrom:
@@ -221,7 +221,7 @@ spec:
           containerPort: {{ include "multipaxos.port" . }}
         {{- if .Values.calls }}
         - name: calls
-          containerPort: 8082
+          containerPort: 7201
         {{- end }}
         - name: members
           containerPort: 7001

@@ -16,8 +16,8 @@
 {{- if and .Values.calls (ne .Values.program "application") -}}
   {{- fail "calls is for an application with a TableMachine: set program=application, or remove it" -}}
 {{- end -}}
-{{- if and .Values.calls (or (eq (include "multipaxos.port" .) "8082") (hasKey (.Values.env | default dict) "PAXOS_SERVE_HTTP_LISTEN")) -}}
-  {{- fail "with calls, the chart opens the port 8082 itself: choose another port, and remove env.PAXOS_SERVE_HTTP_LISTEN" -}}
+{{- if and .Values.calls (or (eq (include "multipaxos.port" .) "7201") (hasKey (.Values.env | default dict) "PAXOS_SERVE_HTTP_LISTEN")) -}}
+  {{- fail "with calls, the chart opens the port 7201 itself: choose another port, and remove env.PAXOS_SERVE_HTTP_LISTEN" -}}
 {{- end -}}
 {{- range $key, $_ := .Values.env -}}
   {{- if and (eq (toString $.Values.calls) "true") (regexMatch "^PAXOS_(PASSWORD|SERVE_(PASSWORD|TLS|SSL|TRUSTED|CERTIFICATES))" $key) -}}

@@ -57,7 +57,7 @@ spec:
       targetPort: clients
     {{- if .Values.calls }}
     - name: calls
-      port: 8082
+      port: 7201
       targetPort: calls
     {{- end }}
 ---

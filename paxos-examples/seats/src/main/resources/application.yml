@@ -1,6 +1,6 @@
 # The launcher adds server.port, seats.page, paxos.id, paxos.members and paxos.data. A fleet has the variables
 # PAXOS_FLEET_* in place of the id and the members.
-# With --paxos.serve.http.listen=127.0.0.1:8082, that port takes the requests as JSON.
+# With --paxos.serve.http.listen=127.0.0.1:7201, that port takes the requests as JSON.
 paxos:
   cluster: seats
   main: seats # this service owns the data directory

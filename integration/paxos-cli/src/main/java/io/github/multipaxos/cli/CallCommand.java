@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
       "",
       CallPaths.NEEDS
           + " 'paxos requests' lists the requests. After the exit code 76, a command may have been"
-          + " applied. With the same --key, you can then repeat it safely, on any member.",
+          + " applied. With the same --key, you can then repeat it safely, on any member. Stop if the message says not to repeat it.",
       ""
     },
     footer = {

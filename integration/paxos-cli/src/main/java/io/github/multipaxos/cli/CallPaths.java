@@ -29,11 +29,11 @@ final class CallPaths extends WebPort {
   @Option(
       names = "--endpoint",
       paramLabel = "HOST:PORT",
-      defaultValue = "${env:" + ADDRESS + ":-127.0.0.1:8082}",
+      defaultValue = "${env:" + ADDRESS + ":-127.0.0.1:7201}",
       description =
           "The port for calls of any member. Default: the environment variable "
               + ADDRESS
-              + ", or 127.0.0.1:8082.")
+              + ", or 127.0.0.1:7201.")
   private String address = "";
 
   @Option(
@@ -79,11 +79,12 @@ final class CallPaths extends WebPort {
     Map<?, ?> problem = problemOf(answer);
     if (problem.isEmpty()) {
       requireAllowed(answer.statusCode(), TerminalText.line(answer.body().strip()));
-      throw new Failure(
-          Endpoint.UNREACHABLE,
-          "what answers there takes no calls (HTTP status "
-              + answer.statusCode()
-              + "); give --endpoint the address of serve.http.listen");
+      String text =
+          answer.statusCode() >= 502 && answer.statusCode() <= 504
+              ? "a balancer there reaches no member (HTTP status %s), so nothing was sent; retry"
+              : "what answers there takes no calls (HTTP status %s); give --endpoint the address of"
+                  + " serve.http.listen";
+      throw new Failure(Endpoint.UNREACHABLE, text.formatted(answer.statusCode()));
     }
     throw failure(answer, problem);
   }
@@ -134,10 +135,12 @@ final class CallPaths extends WebPort {
   }
 
   private Failure failure(HttpResponse<String> answer, Map<?, ?> problem) throws Failure {
+    String pause =
+        answer.headers().firstValue("Retry-After").map(" (retry after %s s)"::formatted).orElse("");
     String text =
         isJson()
             ? answer.body().strip()
-            : TerminalText.line(problem.get("code") + ": " + problem.get("detail"));
+            : TerminalText.line(problem.get("code") + ": " + problem.get("detail") + pause);
     requireAllowed(answer.statusCode(), text);
     if (Boolean.TRUE.equals(problem.get("mayBeApplied"))) {
       return new Failure(Endpoint.UNKNOWN, text);

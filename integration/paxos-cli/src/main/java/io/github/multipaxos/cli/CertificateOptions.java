@@ -44,7 +44,7 @@ final class CertificateOptions {
       paramLabel = "FILE",
       defaultValue = "${env:PAXOS_TLS_CA_CERT_FILE}",
       description =
-          "The certificates of the authorities of the cluster. With a password, no other --tls-..."
+          "The certificates of the authorities of this port. With a password, no other --tls-..."
               + " option is needed.")
   private @Nullable String authorities;
 

@@ -89,6 +89,9 @@ final class Endpoint extends WebPort {
       throws Failure, IOException, InterruptedException {
     HttpResponse<String> answer = getEvenIfDenied(path, type);
     requireAllowed(answer.statusCode(), answer.body());
+    if (answer.headers().allValues("Content-Type").contains("application/problem+json")) {
+      throw unreachable("that is the port for calls");
+    }
     return answer;
   }
 

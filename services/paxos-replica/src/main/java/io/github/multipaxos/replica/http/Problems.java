@@ -67,7 +67,7 @@ public final class Problems {
       return Problem.unknown(500, code, detail);
     } else if (code.equals(ErrorCodes.KEY_USED)) {
       String detail =
-          "A command of the request has changed nothing, because an earlier one with its idempotency key has run. That may have been the same operation, so check what it did. Do not repeat the request.";
+          "A command has changed nothing, because its idempotency key was used for one with other content. That may have been the same operation, so check what it did. Do not repeat the request.";
       return Problem.unknown(422, code, detail);
     }
     String detail =
@@ -89,7 +89,7 @@ public final class Problems {
       return new Problem(429, code, String.valueOf(refused.getMessage()), seconds, false);
     }
     return refused.isDenied()
-        ? Problem.refused(403, code, "The cluster does not allow this request.")
+        ? Problem.refused(403, code, "The authorizer of the cluster does not allow this request.")
         : Problem.refused(400, code, String.valueOf(refused.getMessage()));
   }
 
@@ -123,6 +123,8 @@ public final class Problems {
       case ErrorCodes.REMOVED, ErrorCodes.WITNESS, ErrorCodes.NOT_LEADING ->
           Problem.refused(503, code, ELSEWHERE);
       case ErrorCodes.STOPPED, ErrorCodes.STORAGE -> later(ELSEWHERE, rejected);
+      case ErrorCodes.DEADLINE ->
+          later("The cluster has not answered in time. It may lack a majority. Retry.", rejected);
       default -> later("The cluster has rejected the request. Retry.", rejected);
     };
   }

@@ -139,7 +139,7 @@ class CallAccessTest {
   @ParameterizedTest
   @CsvSource({
     "serve.password, hunter2, at least 12 characters",
-    "serve.http.listen, 192.0.2.1:8082, would serve plain text",
+    "serve.http.listen, 192.0.2.1:7201, would serve plain text",
     "serve.http.listen, localhost, needs a host and a port",
     "serve.max-request-bytes, 4k, no effect on calls",
     "status.calls, true, serve.http.listen"

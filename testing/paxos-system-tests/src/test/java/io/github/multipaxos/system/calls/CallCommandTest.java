@@ -19,10 +19,14 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,15 +144,33 @@ class CallCommandTest {
         .endsWith("NOT_POSITIVE: a credit is positive");
     String problem = paxos(75, "call", "TopUp", TOP_UP.replace("2.50", "0"), "--json");
     assertThat(Files.readString(GUIDE)).contains(problem.substring(problem.indexOf('{')));
+    assertThat(paxos(75, "call", "TopUp", TOP_UP.replace("acme", "waits"))).contains("after 7 s");
     assertThat(paxos(76, "call", "Write", "{\"length\":-1}")).isNotEmpty();
     assertThat(paxosOn(Loopback.freePort(), 69, "call", "Clear")).contains("cannot reach");
     assertThat(paxos(0, "call", "Balances")).isEqualTo("{}");
   }
 
   @Test
+  void aBalancerWithoutMembersIsNoWrongEndpoint() throws Exception {
+    try (ServerSocket balancer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var output =
+          CompletableFuture.supplyAsync(
+              () -> paxosOn(balancer.getLocalPort(), 69, "call", "Clear"));
+      try (Socket caller = balancer.accept()) {
+        caller
+            .getOutputStream()
+            .write("HTTP/1.1 502 No\r\nContent-Length: 0\r\n\r\n".getBytes(UTF_8));
+
+        assertThat(output.get()).contains("nothing was sent; retry");
+      }
+    }
+  }
+
+  @Test
   void namesTheSettingOrTheGroupThatIsMeant() {
     assertThat(paxosOn(statusPort, 64, "call", "Clear")).contains("serve.http.listen");
     assertThat(paxosOn(Loopback.freePort(), 69, "requests")).contains("serve.http.listen");
+    assertThat(paxos(69, "status")).contains("that is the port for calls", "status.listen");
     assertThat(paxos(64, "call", "Clear", "--group", "eu")).contains("one of these: main");
     paxos(0, "call", "Clear", "--group", "Main");
   }

@@ -141,7 +141,7 @@ class GeneratedClientsIT {
         Files.readString(Path.of("../../deploy/nginx.conf"))
             .replace("listen 8080", "listen 127.0.0.1:" + balancer);
     for (int id = 1; id <= 3; id++) {
-      site = site.replace("member-" + id + ":8082", "127.0.0.1:" + members.port(id));
+      site = site.replace("member-" + id + ":7201", "127.0.0.1:" + members.port(id));
     }
     String paths =
         Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")

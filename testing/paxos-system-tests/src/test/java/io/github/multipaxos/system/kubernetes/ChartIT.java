@@ -190,13 +190,13 @@ class ChartIT {
     String values = "program=application,calls=true";
 
     assertThat(fields(values))
-        .containsEntry(env + "HTTP_LISTEN].value", "0.0.0.0:8082")
+        .containsEntry(env + "HTTP_LISTEN].value", "0.0.0.0:7201")
         .containsEntry(env + "TLS_CERT_FILE].value", "/tls/tls.crt")
         .containsEntry(env + "PASSWORD].valueFrom.secretKeyRef.key", "clients");
     assertThat(fields(values + ",calls=own").keySet())
         .noneMatch(it -> it.startsWith(env + "TLS") || it.startsWith(env + "PASSWORD"));
     assertThat(render("--set=" + values).orFail())
-        .containsPattern("(?s)name: kv-clients.*port: 8082\\s+targetPort: calls");
+        .containsPattern("(?s)name: kv-clients.*port: 7201\\s+targetPort: calls");
   }
 
   @Test
