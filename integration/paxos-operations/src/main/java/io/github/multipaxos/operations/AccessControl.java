@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which requests may see the status of the node, and which may do more. */
 final class AccessControl {
@@ -67,7 +67,7 @@ final class AccessControl {
     if (password.isPresent()) {
       return hasSent(password, exchange);
     } else if (exchange.session().isPresent()) {
-      return isOfCluster(exchange.session().get());
+      return isOfCluster(exchange.certificate(), exchange.session().get());
     }
     return namesLoopback(exchange);
   }
@@ -107,9 +107,11 @@ final class AccessControl {
    * cluster. The authority may also serve others. The port's own certificate counts too, because
    * that of a member may name only its host.
    */
-  private boolean isOfCluster(SSLSession session) {
+  private boolean isOfCluster(@Nullable X509Certificate shown, SSLSession session) {
+    if (shown == null) {
+      return false;
+    }
     try {
-      X509Certificate shown = (X509Certificate) session.getPeerCertificates()[0];
       Certificate[] own = session.getLocalCertificates();
       Collection<List<?>> names = shown.getSubjectAlternativeNames();
       String prefix = uriOfCluster();
@@ -118,7 +120,7 @@ final class AccessControl {
               && names.stream()
                   .anyMatch(
                       it -> it.get(0).equals(URI) && it.get(1).toString().startsWith(prefix)));
-    } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
+    } catch (CertificateParsingException e) {
       return false;
     }
   }

@@ -17,6 +17,12 @@ final class CallPort implements HttpPort {
 
   private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
 
+  /**
+   * For so long, a port that closes still refuses the calls of its open connections. If one closed
+   * under a call, the caller would not know that its command has not run.
+   */
+  private static final Duration LAST_CALLS = Duration.ofMillis(300);
+
   /** Opens the port for a server that has the setting {@code serve.http.listen}. */
   public static final class Opener implements HttpPort.Provider {
 
@@ -64,7 +70,9 @@ final class CallPort implements HttpPort {
 
   @Override
   public void close() {
+    listener.retire();
     threads.close();
+    listener.awaitEnd(LAST_CALLS);
     listener.close();
   }
 }

@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.CharacterCodingException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
@@ -193,11 +194,19 @@ final class Exchange {
     return session;
   }
 
-  /** Returns the client's certificate, which TLS has verified; null if it has shown none. */
+  /**
+   * Returns the client's certificate; null if it has shown none that is valid. This checks the
+   * dates again, because a resumed TLS session does not.
+   */
   @Nullable X509Certificate certificate() {
+    if (session.isEmpty()) {
+      return null;
+    }
     try {
-      return session.isEmpty() ? null : (X509Certificate) session.get().getPeerCertificates()[0];
-    } catch (SSLPeerUnverifiedException e) {
+      X509Certificate shown = (X509Certificate) session.get().getPeerCertificates()[0];
+      shown.checkValidity();
+      return shown;
+    } catch (SSLPeerUnverifiedException | CertificateException e) {
       return null;
     }
   }

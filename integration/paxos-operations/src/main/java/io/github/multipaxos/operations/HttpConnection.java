@@ -4,8 +4,8 @@ import io.github.multipaxos.client.port.Problem;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
@@ -41,12 +42,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
-  /** The most that may arrive between two answers: a request, its framing and a TLS handshake. */
+  /** The most that is read between two answers: a request, its framing and a TLS handshake. */
   private static final int MAX_RECEIVED = 3 * RequestDecoder.MAX_BYTES;
 
   private static final int MAX_PIPELINED = 16;
 
-  /** For so long after its opening, a connection with TLS stays open after a call. */
+  /**
+   * For so long after its opening, a connection with TLS stays open after a call. Each gets up to a
+   * half more, so that the connections of a pool do not all begin their handshakes together.
+   */
   private static final long ENCRYPTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   // The refusals quote nothing, because a request may hold a password.
@@ -60,7 +64,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private final Channel channel;
   private final HttpListener port;
   private final Consumer<Exchange> handler;
-  private final long openedNanos = System.nanoTime();
+  private final long agesFromNanos =
+      System.nanoTime() + ThreadLocalRandom.current().nextLong(ENCRYPTED_NANOS / 2);
   private final Queue<Runnable> unanswered = new ArrayDeque<>(); // the first is being answered
   private ByteArrayOutputStream content = new ByteArrayOutputStream();
   private @Nullable WaitingClients waitingIn;
@@ -109,7 +114,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   /** Sees the bytes as they arrive, before they are decrypted. */
-  private final class Arrivals extends ChannelInboundHandlerAdapter {
+  private final class Arrivals extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       ByteBuf bytes = (ByteBuf) message;
@@ -119,14 +124,20 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       }
       received += bytes.readableBytes();
       if (received > MAX_RECEIVED) {
-        bytes.release();
-        abort(channel);
-        return;
+        channel.config().setAutoRead(false); // A handshake may still hide why to refuse it.
       }
       if (unanswered.isEmpty()) {
         waitIn(placeOfRequest());
       }
       context.fireChannelRead(bytes);
+    }
+
+    /** The handlers of TLS and HTTP ask for more bytes while they wait, whatever the config. */
+    @Override
+    public void read(ChannelHandlerContext context) {
+      if (channel.config().isAutoRead()) {
+        context.read();
+      }
     }
 
     /** Delays the end of the input during a handshake: Netty would drop a request that it holds. */
@@ -197,6 +208,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
               .map(tls -> tls.engine().getSession());
       isEnding =
           !HttpUtil.isKeepAlive(request)
+              || port.isRetiring()
               || (session.isPresent() && !staysEncrypted())
               || HttpUtil.isTransferEncodingChunked(request) // a proxy may see another end
               || unanswered.size() >= MAX_PIPELINED;
@@ -213,7 +225,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
    * short respite: a handshake for each would cost more than the call.
    */
   private boolean staysEncrypted() {
-    return takesCalls() && System.nanoTime() - openedNanos < ENCRYPTED_NANOS;
+    return takesCalls() && System.nanoTime() - agesFromNanos < ENCRYPTED_NANOS;
   }
 
   boolean takesCalls() {
@@ -286,6 +298,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     waitIn(null);
     unanswered.remove();
     received = 0;
+    channel.config().setAutoRead(true);
     if (!wasWritten) {
       abort(channel);
     } else if (!unanswered.isEmpty()) {

@@ -86,6 +86,7 @@ final class HttpListener implements AutoCloseable {
   private final EventLoopGroup loop;
   private final ChannelGroup channels;
   private final Channel socket;
+  private volatile boolean isRetiring;
   private volatile Consumer<Exchange> handler = Exchange::abort;
   private volatile Optional<Supplier<SSLContext>> tls;
 
@@ -168,6 +169,25 @@ final class HttpListener implements AutoCloseable {
   void start(Consumer<Exchange> handler) {
     this.handler = handler;
     socket.config().setAutoRead(true);
+  }
+
+  /** Stops listening, and lets each connection end with the answer to its next request. */
+  void retire() {
+    isRetiring = true;
+    if (socket.isOpen()) {
+      socket.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  boolean isRetiring() {
+    return isRetiring;
+  }
+
+  /** Waits until the connections that are open now have ended, but no longer than given. */
+  void awaitEnd(Duration limit) {
+    if (!loop.isShuttingDown()) {
+      channels.newCloseFuture().awaitUninterruptibly(limit.toMillis());
+    }
   }
 
   /** Stops listening and closes all connections. */

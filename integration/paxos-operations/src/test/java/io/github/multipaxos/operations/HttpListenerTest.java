@@ -409,6 +409,19 @@ class HttpListenerTest {
   }
 
   @Test
+  void aPortThatRetiresAnswersTheNextCallOfAnOpenConnectionAndSaysThatItEnds() throws Exception {
+    serveCalls(NEVER, Optional.empty());
+    Socket caller = send(call("First", 0));
+    assertThat(caller.getInputStream().read()).isEqualTo('H');
+
+    server.retire();
+    caller.getOutputStream().write(call("Second", 0).getBytes(ISO_8859_1));
+
+    assertThat(rest(caller)).containsSubsequence("First", "Connection: close", "Second");
+    server.awaitEnd(NEVER);
+  }
+
+  @Test
   void anAnswerIsOnItsWayBeforeAPortThatWaitsForItCloses() throws Exception {
     serveCalls(NEVER, Optional.empty());
     Socket caller = send("POST /later HTTP/1.1\r\n\r\n");

@@ -3,6 +3,7 @@ package io.github.multipaxos.system.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.testkit.process.Wait;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.netty.pkitesting.CertificateBuilder;
@@ -12,6 +13,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -97,6 +99,43 @@ class EncryptedCallsTest {
     topUp(contextOf(issue("CN=teller"))).result();
     try (Caller operator = new Caller(statusPort)) {
       assertThat(operator.ask("GET /status").result()).contains("serveCertificateValidSeconds");
+    }
+  }
+
+  @Test
+  void aCertificateThatHasExpiredOpensNoResumedSession() throws Exception {
+    X509Bundle brief =
+        new CertificateBuilder()
+            .subject("CN=teller")
+            .notAfter(Instant.now().plusSeconds(3))
+            .buildIssuedBy(authority);
+    SSLContext context = contextOf(brief);
+    Instant end = brief.getCertificate().getNotAfter().toInstant();
+    List<Integer> late = new ArrayList<>();
+
+    Wait.await("the first call after the expiry")
+        .until(
+            () -> {
+              boolean hasExpired = Instant.now().isAfter(end);
+              try {
+                int status = topUp(context).status();
+                return hasExpired && late.add(status);
+              } catch (IOException e) { // A slow machine has got no session to resume.
+                return hasExpired;
+              }
+            });
+
+    assertThat(late).doesNotContain(200);
+  }
+
+  @Test
+  void aLargeRequestBehindTheHandshakeGetsItsRefusal() throws Exception {
+    String json = TOP_UP + " ".repeat(1 << 20);
+    for (int attempt = 0; attempt < 30; attempt++) {
+      Socket socket = contextOf(authority).getSocketFactory().createSocket("127.0.0.1", port);
+      try (Caller caller = new Caller(socket)) {
+        caller.call("TopUp", json).problem(413, "TOO_LARGE", false);
+      }
     }
   }
 
