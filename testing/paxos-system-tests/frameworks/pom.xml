@@ -74,7 +74,7 @@
   </dependencies>
 
   <build>
-    <testSourceDirectory>../../../src/test/java/io/github/multipaxos/system/quickstart</testSourceDirectory>
+    <testSourceDirectory>../../src/test/java/io/github/multipaxos/system/quickstart</testSourceDirectory>
     <plugins>
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
