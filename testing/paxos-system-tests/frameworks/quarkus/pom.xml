@@ -13,7 +13,7 @@
   <artifactId>under-quarkus</artifactId>
 
   <properties>
-    <framework.netty>4.1</framework.netty>
+    <framework.netty>4.2</framework.netty>
   </properties>
 
   <dependencyManagement>
