@@ -28,7 +28,7 @@ import java.time.Duration;
  * <h2>Versions of Netty and protobuf-java</h2>
  *
  * <p>All jars of Netty should have the same version. The library is tested with those of Spring
- * Boot 3.5, Spring Boot 4 and Quarkus 3.33. Its BOM does not set the versions of dependencies. In
+ * Boot 3.5, Spring Boot 4 and Quarkus 4. Its BOM does not set the versions of dependencies. In
  * Gradle, import the BOM of your framework or of Netty with {@code enforcedPlatform}, or with
  * Spring's dependency management plugin.
  *
