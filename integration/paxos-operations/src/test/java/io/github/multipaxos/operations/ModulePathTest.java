@@ -69,7 +69,7 @@ class ModulePathTest {
     Method address = type.getDeclaredMethod("address");
     Stream.of(create, start, address).forEach(member -> member.setAccessible(true));
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    Object status = load(HttpListener.Kind.class).getEnumConstants()[0];
+    Object status = create.getParameterTypes()[0].getEnumConstants()[0];
     Executor direct = Runnable::run;
 
     try (AutoCloseable server =

@@ -88,6 +88,19 @@ class ImageArchiveIT {
   }
 
   @Test
+  void theTrainingNamesAMissingCurlAtOnce() throws Exception {
+    String script = OPERATIONS.resolve("archive-classes.sh").toString();
+    ProcessBuilder builder = new ProcessBuilder("bash", script, "kv-server.jar", "kv-server.jsa");
+    builder.environment().put("PATH", PROGRAMS.toString());
+    try (Site site = Site.in(directory)) {
+      Child training = site.launch("training", builder);
+
+      assertThat(training.awaitExit()).isOne();
+      assertThat(training.errors()).contains("curl is missing");
+    }
+  }
+
+  @Test
   void anotherTimeOfTheJarChangesNoOutput() throws Exception {
     Path jar = opt.resolve("kv-server.jar");
     FileTime built = Files.getLastModifiedTime(jar);
