@@ -2,7 +2,7 @@ package io.github.multipaxos.benchmarks.tables;
 
 import io.github.multipaxos.benchmarks.replicate.ThreadCounters;
 import io.github.multipaxos.benchmarks.replicate.Warmup;
-import io.github.multipaxos.benchmarks.service.LoneBankProcess;
+import io.github.multipaxos.benchmarks.service.ApplyThreadProcess;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.testkit.process.FailedRunException;
 import io.github.multipaxos.testkit.process.Jvm;
@@ -27,6 +27,12 @@ record BaselineParts(
 
   private static final String OTHER = "baseline";
   private static final int WARMUP_TURNS = 3;
+
+  /** A turn of some seconds removes about as many keys as it adds. */
+  private static final long RETENTION_MILLIS = 200;
+
+  /** The keys of the turns before have expired after this time. */
+  private static final double SETTLE_SECONDS = 2;
 
   private record Pair<T>(T own, T other) {}
 
@@ -60,22 +66,23 @@ record BaselineParts(
     }
   }
 
-  /** Measures a member's CPU time for a transfer, as the same bank grows to each size. */
+  /** Measures the time of a member's thread for a transfer, as the same bank grows to each size. */
   void transfers(List<Integer> sizes, double warmupSeconds, double seconds)
       throws IOException, InterruptedException {
-    Pair<ReplicaProcess> both = start(LoneBankProcess.class);
+    Pair<ReplicaProcess> both = start(ApplyThreadProcess.class);
     for (int rows : sizes) {
       progress.say("transfers among " + rows + " rows");
       call(both, Line.of("fill").with("rows", rows), 0);
       warmUp(both, warmupSeconds);
-      for (int turn = 0; turn < repeat; turn++) {
-        Pair<Line> cpu = call(both, transfer(seconds), turn);
-        for (String whose : List.of("member", "process")) {
+      for (boolean hasKey : List.of(false, true)) {
+        call(both, transfer(SETTLE_SECONDS, hasKey), 0);
+        for (int turn = 0; turn < repeat; turn++) {
+          Pair<Line> cpu = call(both, transfer(seconds, hasKey), turn);
           report.add(
-              rows + " rows: transfer, CPU ns of the " + whose,
-              (double) cpu.own().number(whose) / cpu.own().number("transfers"),
+              rows + " rows: transfer" + (hasKey ? " with a key" : "") + ", CPU ns of one thread",
+              (double) cpu.own().number("cpu") / cpu.own().number("transfers"),
               OTHER,
-              (double) cpu.other().number(whose) / cpu.other().number("transfers"));
+              (double) cpu.other().number("cpu") / cpu.other().number("transfers"));
         }
       }
       report.print();
@@ -94,12 +101,17 @@ record BaselineParts(
                 processes,
                 Warmup.BURST_SECONDS,
                 limitSeconds,
-                (process, seconds) -> process.call(transfer(seconds), "figures"));
+                (process, seconds) -> {
+                  process.call(transfer(seconds / 2, /* hasKey= */ false), "figures");
+                  process.call(transfer(seconds / 2, /* hasKey= */ true), "figures");
+                });
     progress.say(result.text());
   }
 
-  private static Line transfer(double seconds) {
-    return Line.of("transfer").with("millis", Math.round(seconds * 1000));
+  private static Line transfer(double seconds, boolean hasKey) {
+    return Line.of("transfer")
+        .with("millis", Math.round(seconds * 1000))
+        .with("retention", hasKey ? RETENTION_MILLIS : 0);
   }
 
   private Pair<ReplicaProcess> start(Class<?> main, Object... more)

@@ -4,6 +4,7 @@ import io.github.multipaxos.benchmarks.line.ProcessOptions;
 import io.github.multipaxos.benchmarks.replicate.Baseline;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.testkit.process.Site;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -42,8 +43,8 @@ import picocli.CommandLine.Spec;
       "disk-cluster: members with tables on disk under load, with snapshots, kills and a join."
           + " They have -Xmx256m unless --jvm is given. It needs Linux, and by default 30 GiB of disk.",
       "stores: updates, inserts, scans of 20 rows, a queue, timers and their heap against --baseline.",
-      "transfers: the CPU time of one member for a transfer of the command service against"
-          + " --baseline. The figure of the process includes the caller and the collector."
+      "transfers: the CPU time of the thread that applies, for a transfer of the command service with"
+          + " and without an idempotency key, against --baseline."
     },
     footerHeading = "%nExit codes: 0 success, 1 the measurement failed, 2 invalid options.%n")
 public final class TablesCommand implements Callable<Integer> {
@@ -178,9 +179,10 @@ public final class TablesCommand implements Callable<Integer> {
 
   private String heapClassPath() {
     try {
-      return baseline == null
-          ? System.getProperty("java.class.path")
-          : new Baseline(baseline, Baseline.TABLES).classPath();
+      String own = System.getProperty("java.class.path");
+      return baseline == null // An older build takes from this one the drivers that it lacks.
+          ? own
+          : new Baseline(baseline, Baseline.TABLES).classPath() + File.pathSeparator + own;
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }

@@ -148,7 +148,8 @@ class TablesCommandTest {
     assertThat(out.toString())
         .containsPattern("scans, 1000 rows: transaction, CPU ns +\\| baseline \\| +[1-9]")
         .containsPattern("inserts, 1000 rows: bytes of a row +\\| baseline \\| +[1-9]")
-        .containsPattern("1000 rows: transfer, CPU ns of the member +\\| baseline \\| +[1-9]");
+        .containsPattern(
+            "1000 rows: transfer with a key, CPU ns of one thread +\\| baseline \\| +[1-9]");
     assertThat(directory).isEmptyDirectory();
   }
 
