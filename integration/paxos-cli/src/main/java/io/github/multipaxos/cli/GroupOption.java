@@ -45,6 +45,10 @@ final class GroupOption {
       return new Groups(true, names);
     }
 
+    boolean hasMain() {
+      return names.contains(MAIN);
+    }
+
     /** Returns what precedes the paths of a group. */
     String prefix(String group) {
       return isHost ? "/groups/" + group : "";

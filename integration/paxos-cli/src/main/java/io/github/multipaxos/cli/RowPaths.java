@@ -84,25 +84,20 @@ final class RowPaths {
     } else if (status == 404 && text.contains("status.rows")) {
       throw new Failure(Endpoint.NOT_ALLOWED, text);
     } else if (status == 400) {
-      throw new Failure(FileCommands.USAGE, withAdvice(text));
+      boolean lacksQuotes = path.matches(".*=%[57]B.*") && !path.contains("%22");
+      throw new Failure(
+          FileCommands.USAGE,
+          text + (lacksQuotes ? ". A shell keeps JSON only between single quotes" : ""));
     } else if (status == 409 || status == 500 || status == 503) {
-      throw new Failure(Endpoint.REJECTED, withAdvice(text));
+      boolean needsGroup =
+          status == 409 && prefix.isEmpty() && !GroupOption.Groups.of(node).hasMain();
+      throw new Failure(Endpoint.REJECTED, text + (needsGroup ? ", with --group NAME" : ""));
     }
     throw new Failure(
         Endpoint.UNREACHABLE,
         "what answers there has no tables (HTTP status "
             + status
             + "); check --endpoint, and that the member runs a release with the setting status.rows");
-  }
-
-  /** Adds what holds only for a command line, because a browser shows the same refusals. */
-  private static String withAdvice(String refusal) {
-    if (refusal.startsWith("this is not valid JSON;")) {
-      return refusal + ". A shell keeps JSON only between single quotes";
-    }
-    return refusal.startsWith("this host has no main group; choose")
-        ? refusal + ", with --group NAME"
-        : refusal;
   }
 
   /** Prints an answer, and returns false if nobody reads the output any more. */

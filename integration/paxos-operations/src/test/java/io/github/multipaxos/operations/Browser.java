@@ -181,7 +181,9 @@ final class Browser implements AutoCloseable {
   void reload() {
     evaluate("window.isEarlier = true");
     call("Page.reload", Map.of());
-    await().ignoreExceptions().until(() -> evaluate("`${window.isEarlier}`").equals("undefined"));
+    await()
+        .ignoreException(AssertionError.class) // The browser refuses a script between two pages.
+        .until(() -> evaluate("`${window.isEarlier}`").equals("undefined"));
   }
 
   /** Saves a picture of the page, if the property {@code screenshots} names a directory. */
