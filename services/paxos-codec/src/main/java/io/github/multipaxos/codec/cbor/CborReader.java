@@ -66,6 +66,20 @@ final class CborReader {
     return path;
   }
 
+  /** Returns the argument for {@link #rewind}, or {@link #OTHER} for a stream. */
+  int position() {
+    return source == null ? position : OTHER;
+  }
+
+  long dueValues() {
+    return dueValues;
+  }
+
+  void rewind(int earlierPosition, long earlierDueValues) {
+    position = earlierPosition;
+    dueValues = earlierDueValues;
+  }
+
   /** Returns the first byte of the next value, and reads nothing. */
   int peek() {
     need(1);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class CborWriter {
 
   private static final int FIRST_BYTES = 128;
+  private static final int SHORT_CHARS = 64;
   private static final int STREAM_BYTES = 8 << 10;
 
   private final ValuePath path;
@@ -156,7 +157,7 @@ final class CborWriter {
 
   void writeText(String text) {
     int length = text.length();
-    if ((sink == null || length <= bytes.length) && isAscii(text)) {
+    if (isShortAscii(text)) {
       writeHead(MajorType.TEXT, length);
       reserve(length);
       copyAscii(text);
@@ -181,7 +182,11 @@ final class CborWriter {
     writeBytes(Wtf8.encode(text));
   }
 
-  static boolean isAscii(String text) {
+  /** A longer text is faster with the methods of the JDK, which take many characters at once. */
+  static boolean isShortAscii(String text) {
+    if (text.length() > SHORT_CHARS) {
+      return false;
+    }
     int all = 0;
     for (int i = 0; i < text.length(); i++) {
       all |= text.charAt(i);
@@ -226,16 +231,20 @@ final class CborWriter {
 
   /**
    * Starts a map of fewer than {@link MajorType#ONE_BYTE} entries, which are counted only later.
-   * Returns the argument for {@link #endSmallMap}. Not for a stream.
+   * Returns where it begins. {@link #end} must follow the entries. Not for a stream.
    */
   int startSmallMap() {
     startMap(0);
     return size - 1;
   }
 
-  void endSmallMap(int start, int count) {
-    bytes[start] = (byte) (MajorType.MAP << MajorType.SHIFT | count);
-    end();
+  void countEntry(int startOfMap) {
+    bytes[startOfMap]++;
+  }
+
+  /** Drops what was written from a position on. Not for a stream. */
+  void rewind(int start) {
+    size = start;
   }
 
   /** Ends an array or a map. */

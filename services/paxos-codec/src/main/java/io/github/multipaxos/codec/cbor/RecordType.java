@@ -41,7 +41,7 @@ final class RecordType implements StoredType {
   private final RecordField[] fields;
   private final Map<String, Integer> positionByName = new HashMap<>();
   private final boolean isImmutable;
-  private final boolean isFlat;
+  private final @Nullable FlatRecord flat;
   private final String use;
   private final String[] usesWith;
   private final String[] usesWithout;
@@ -73,10 +73,12 @@ final class RecordType implements StoredType {
     Arrays.sort(
         fields, Comparator.comparing(it -> it.encodedName().bytes(), Arrays::compareUnsigned));
     isImmutable = components.stream().allMatch(it -> it.type().isImmutable());
-    isFlat =
+    boolean isFlat =
         isImmutable
+            && fields.length < MajorType.ONE_BYTE
             && components.stream()
                 .allMatch(it -> it.optional() == null && RowCodec.isPlain(it.type()));
+    flat = isFlat ? new FlatRecord(constructor, fields) : null;
     use = TypeGraph.use(typeName(), "");
     usesWith = new String[fields.length];
     usesWithout = new String[fields.length];
@@ -157,14 +159,15 @@ final class RecordType implements StoredType {
   public void encode(Object value, CborWriter out) {
     if (fields.length >= MajorType.ONE_BYTE) {
       StoredType.super.encode(value, out);
-      return;
+    } else if (flat == null || !flat.write(value, out)) {
+      int start = out.startSmallMap();
+      for (RecordField field : fields) {
+        if (field.encode(storedIn(value, field, out.path()), out)) {
+          out.countEntry(start);
+        }
+      }
+      out.end();
     }
-    int start = out.startSmallMap();
-    int count = 0;
-    for (RecordField field : fields) {
-      count += field.encode(storedIn(value, field, out.path()), out) ? 1 : 0;
-    }
-    out.endSmallMap(start, count);
   }
 
   /** Returns what an accessor returns, and tells the path if that loses the field. */
@@ -196,6 +199,11 @@ final class RecordType implements StoredType {
 
   @Override
   public Object read(CborReader in) {
+    Object usual = flat == null ? null : flat.read(in);
+    return usual != null ? usual : readAny(in);
+  }
+
+  private Object readAny(CborReader in) {
     Object[] values = new Object[fields.length];
     int left = in.startMap();
     int found = 0;
@@ -267,51 +275,9 @@ final class RecordType implements StoredType {
     return hasExactly(adopted, values) ? adopted : value;
   }
 
-  /**
-   * Returns whether decoding would bring back a record of texts and numbers (rule TB2). Returns
-   * false if only the bytes can tell.
-   */
-  boolean isFlatAndKept(Object value, ValuePath path) {
-    if (!isFlat) {
-      return false;
-    }
-    @Nullable Object[] values = new Object[fields.length];
-    for (RecordField field : fields) {
-      values[field.index()] = field.valueIn(value, path);
-      if (values[field.index()] == null) {
-        return false;
-      }
-    }
-    return hasExactly(create(values, path), values);
-  }
-
-  boolean isFlat() {
-    return isFlat;
-  }
-
-  /**
-   * Encodes a record of texts and numbers, and reads each accessor only once for that. Returns what
-   * decoding would return, or null if only the bytes can tell whether that is the same (rule TB2).
-   */
-  @Nullable Object encodeFlat(Object value, CborWriter out) {
-    @Nullable Object[] values = new Object[fields.length];
-    boolean isSmall = fields.length < MajorType.ONE_BYTE;
-    boolean isWhole = true;
-    int start = isSmall ? out.startSmallMap() : 0;
-    int count = 0;
-    for (RecordField field : fields) {
-      Object part = storedIn(value, field, out.path());
-      count += isSmall && field.encode(part, out) ? 1 : 0;
-      isWhole &= part != null;
-      values[field.index()] = part == null ? null : field.asDecoded(part);
-    }
-    if (!isSmall) {
-      encode(value, out);
-    } else {
-      out.endSmallMap(start, count);
-    }
-    Object copy = isWhole ? create(values, out.path()) : null;
-    return copy != null && hasExactly(copy, values) ? copy : null;
+  /** Returns null, or what {@link FlatRecord#copyOf} does for a record of texts and numbers. */
+  @Nullable Object flatCopyOf(Object value) {
+    return flat == null ? null : flat.copyOf(value);
   }
 
   /** Returns whether the constructor has neither copied nor altered a component. */

@@ -64,7 +64,7 @@ record RowCodec(
     byte[] bytes = encode(key, live, given);
     given.requireUnmasked();
     if (!isPlain(key)
-        && !isFlatAndKept(key, live, path())
+        && flatCopyOf(key, live) == null
         && keys.compare(live, decode(key, bytes)) != 0) {
       throw changedByRestore("key");
     }
@@ -79,14 +79,10 @@ record RowCodec(
     }
     ValuePath given = pathOfPut();
     CborWriter out = new CborWriter(given, USUAL_BYTES);
-    Object kept = null;
-    if (value instanceof RecordType record && record.isFlat()) {
-      kept = record.encodeFlat(live, out);
-    } else {
-      value.encode(live, out);
-    }
+    value.encode(live, out);
     given.requireUnmasked();
     byte[] bytes = out.finish();
+    Object kept = flatCopyOf(value, live);
     if (kept != null) {
       onCopy.accept(bytes, kept);
       return bytes;
@@ -136,8 +132,8 @@ record RowCodec(
     return type instanceof ScalarType<?> scalar ? ScalarRows.encode(scalar.type(), live) : null;
   }
 
-  private static boolean isFlatAndKept(StoredType type, Object live, ValuePath path) {
-    return type instanceof RecordType record && record.isFlatAndKept(live, path);
+  private static @Nullable Object flatCopyOf(StoredType type, Object live) {
+    return type instanceof RecordType record ? record.flatCopyOf(live) : null;
   }
 
   /** Returns whether every value is known to come back. Not every URI does, for example. */

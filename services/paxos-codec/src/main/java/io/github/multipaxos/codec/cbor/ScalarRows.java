@@ -13,7 +13,7 @@ final class ScalarRows {
 
   private ScalarRows() {}
 
-  /** Encodes a number, a UUID or a text in ASCII, if it has the declared class. */
+  /** Encodes a number, a UUID or a short text in ASCII, if it has the declared class. */
   @SuppressWarnings("deprecation") // getBytes is right for ASCII, and needs no second array
   static byte @Nullable [] encode(Class<?> type, Object value) {
     if (value.getClass() != type) {
@@ -23,7 +23,7 @@ final class ScalarRows {
       return number < 0
           ? withHead(MajorType.NEGATIVE, ~number, 0)
           : withHead(MajorType.UNSIGNED, number, 0);
-    } else if (value instanceof String text && CborWriter.isAscii(text)) {
+    } else if (value instanceof String text && CborWriter.isShortAscii(text)) {
       byte[] bytes = withHead(MajorType.TEXT, text.length(), text.length());
       text.getBytes(0, text.length(), bytes, bytes.length - text.length());
       return bytes;

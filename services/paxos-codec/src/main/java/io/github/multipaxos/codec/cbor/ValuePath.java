@@ -304,6 +304,10 @@ final class ValuePath {
     }
   }
 
+  String field() {
+    return field;
+  }
+
   /** Changes the current field, and returns the previous one for the call that restores it. */
   String moveTo(String next) {
     String previous = field;
