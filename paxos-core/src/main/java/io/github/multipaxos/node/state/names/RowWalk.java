@@ -157,28 +157,36 @@ final class RowWalk {
     if (count != to.readHead()) {
       return false;
     }
-    for (; count > 0; count--) {
-      int from = at;
+    // A row has only components of its shape, so one that has as many needs no names compared.
+    boolean hasAll = count == components.length;
+    for (int index = 0; index < count; index++) {
+      int name = at;
       int length = readHead();
       at += length;
       int value = at;
-      skipValue();
-      int end = Math.min(to.at + at - from, to.bytes.length);
-      int same = Arrays.mismatch(bytes, from, at, to.bytes, to.at, end);
-      if (same < 0) {
-        to.at = end;
-        continue;
-      }
-      at = value;
-      Node component = named(components, length);
-      if (same < value - from || component == null) {
+      Node component = hasAll ? components[index] : named(components, length);
+      if (component == null || !(hasAll || isAt(name, to))) {
         return false;
       }
-      to.at += value - from;
-      add(component, place);
-      to.add(component, place);
+      to.at += value - name;
+      skipValue();
+      if (isAt(value, to)) {
+        to.at += at - value;
+      } else {
+        at = value;
+        add(component, place);
+        to.add(component, place);
+      }
     }
     return true;
+  }
+
+  /** Returns whether another walk is at the bytes that this one has passed since a position. */
+  private boolean isAt(int from, RowWalk other) {
+    int end = other.at + at - from;
+    return end <= other.bytes.length
+        && bytes[at - 1] == other.bytes[end - 1] // Numbers mostly differ here.
+        && Arrays.equals(bytes, from, at, other.bytes, other.at, end);
   }
 
   private void addAbsent(Node component, long place) {
@@ -219,6 +227,16 @@ final class RowWalk {
   }
 
   private void skipValue() {
+    int first = bytes[at] & 0xFF;
+    if (first >> 5 < BYTES) { // an integer
+      int argument = first & 0x1F;
+      at += argument < ONE_BYTE ? 1 : 1 + (1 << (argument - ONE_BYTE));
+    } else {
+      skipAny();
+    }
+  }
+
+  private void skipAny() {
     for (long left = 1; left > 0; left--) {
       int major = (bytes[at] & 0xFF) >> 5;
       int count = readHead();
@@ -246,6 +264,11 @@ final class RowWalk {
       hash = mix(hash ^ (long) WORD.get(bytes, next));
     }
     long rest = 0;
+    if (at >= Long.BYTES) { // One read gives what the loop would.
+      long last = Long.reverseBytes((long) WORD.get(bytes, at - Long.BYTES));
+      rest = last & ((1L << (Byte.SIZE * (at - next))) - 1);
+      next = at;
+    }
     for (; next < at; next++) {
       rest = rest << Byte.SIZE | (bytes[next] & 0xFF);
     }
