@@ -1,6 +1,7 @@
 package io.github.multipaxos.wrapper;
 
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,9 @@ public interface Calls {
   interface Maker {
     /** Called before the first request. */
     void attach(Calls calls, Capacity capacity);
+
+    /** Shows the requests that are applied next. It changes nothing, and only saves time. */
+    default void expect(Collection<?> requests) {}
 
     /** Drops what may quote deleted data. Called at the end of a slot (rule SV8). */
     void onErasure();

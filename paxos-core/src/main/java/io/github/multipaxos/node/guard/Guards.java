@@ -206,7 +206,12 @@ public final class Guards<C> {
 
   /** Begins one attempt to decode and apply a command. */
   public void beginCommand(int index) {
-    bad.cursor().begin(index);
+    bad.cursor().begin(index, 0);
+  }
+
+  /** Begins to decode a command early, so that a codec that hangs is reported with that one. */
+  public void beginDecoding(int index, int next) {
+    bad.cursor().begin(index, index - next);
   }
 
   public void onDecoded(C command) {

@@ -1,6 +1,5 @@
 package io.github.multipaxos.node.replicated;
 
-import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -30,6 +29,7 @@ import io.github.multipaxos.node.tables.ValueCensus;
 import io.github.multipaxos.protocol.step.LevelRules;
 import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.wrapper.LossyCodec;
+import io.github.multipaxos.wrapper.MachineParts;
 import io.github.multipaxos.wrapper.Rerun;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +55,7 @@ public final class ReplicatedState<C, R> {
   private final UserCode userCode;
   private final WatchedMachine<C, R> machine;
   private final boolean isWitness;
-  private final Codec<C> codec;
+  private final NextCommands<C> commands;
   private final RollingHash hash = new RollingHash();
   private final SnapshotReader reader;
   private final Guards<C> guards;
@@ -117,13 +117,17 @@ public final class ReplicatedState<C, R> {
     this.store = store;
     this.isWitness = settings.isWitness();
     this.machine = new WatchedMachine<>(settings.machine(), userCode);
-    this.codec = settings.codec();
     this.snapshots =
         snapshots != null ? snapshots : new MachineSnapshots(settings, machine, store != null);
     this.first = first;
     this.configuration = first;
     this.guards =
         new Guards<>(settings, userCode, machine, this.snapshots, bad, () -> configuration);
+    this.commands =
+        new NextCommands<>(
+            settings.codec(),
+            guards,
+            settings.tables().map(MachineParts.Tables::calls).orElse(null));
     this.reader =
         new SnapshotReader(settings, machine, this.snapshots, guards, userCode.restores(), store);
     if (store != null) {
@@ -352,6 +356,7 @@ public final class ReplicatedState<C, R> {
       }
       mayRefuse = guards.mayRefuse(at.slot(), isApplied);
       areAllNew = applied.addIfNewest(run);
+      commands.begin(areAllNew && !mayRefuse);
       applyFrom(run, 0);
     }
 
@@ -394,10 +399,9 @@ public final class ReplicatedState<C, R> {
   }
 
   private R apply(CommandRun run, int index, Moment at) throws StateMachineFailure {
-    guards.beginCommand(index);
     C decoded;
     try {
-      decoded = codec.decode(run.payload(index));
+      decoded = commands.take(run, index);
     } catch (Throwable e) {
       throw guards.undecodable(e);
     }

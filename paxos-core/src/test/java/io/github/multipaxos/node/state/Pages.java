@@ -68,7 +68,7 @@ public final class Pages implements StateMachine<String, String> {
     return settings(members, machine, Codec.strings());
   }
 
-  static <R> NodeSettings<String, R> settings(
+  public static <R> NodeSettings<String, R> settings(
       String members, StateMachine<String, R> machine, Codec<String> codec) {
     return new NodeSettings<>(
         new ClusterId("pages"),

@@ -28,6 +28,10 @@ import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.retry.Failures;
 import io.github.multipaxos.retry.StoredResults;
+import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.wrapper.Undone;
@@ -69,7 +73,7 @@ class IdempotencyKeysTest {
   private void useLevel(int level) {
     Transactions.of((TableMachine<?, ?, ?>) served.machine())
         .calls()
-        .attach(new LoneCalls(true, true, level >= 13), false);
+        .attach(new LoneCalls(true, true, level >= 13, level >= 15), false);
   }
 
   private Object logged(String key, Object command) {
@@ -136,7 +140,7 @@ class IdempotencyKeysTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {12, 13})
+  @ValueSource(ints = {12, 13, 15})
   void aRepeatGetsTheFirstOutcomeUntilTheKeyExpires(int level) throws IOException {
     useLevel(level);
     Supplier<List<String>> all =
@@ -184,7 +188,7 @@ class IdempotencyKeysTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {12, 13})
+  @ValueSource(ints = {12, 13, 15})
   void anErasureOrALargeResultLeavesOnlyTheCode(int level) throws IOException {
     useLevel(level);
     List.of("Ann", "!Ann", "bug").forEach(it -> send("key of " + it, new Add(it)));
@@ -247,7 +251,7 @@ class IdempotencyKeysTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {12, 13})
+  @ValueSource(ints = {12, 13, 15})
   void aRepeatThatAnotherReleaseEncodesDifferentlyLearnsThatTheFirstCommandHasRun(int level)
       throws IOException {
     served = serve(new WithNote());
@@ -334,6 +338,43 @@ class IdempotencyKeysTest {
     assertThat(send("k", new WithNote.Book(1005))).endsWith(outcome);
     now = 1020;
     assertThat(send("k", new WithNote.Book(1005))).endsWith(outcome);
+  }
+
+  @Test
+  void aKeyOfLevel14KeepsItsOutcomeAtLevel15AndCanThenBeUsedAgain() throws IOException {
+    useLevel(14);
+    String first = send("k", new Add("a"));
+    useLevel(15);
+    String second = send("beside it", new Add("b"));
+    restartAs(new Desk());
+
+    assertThat(send("k", new Add("a"))).isEqualTo(first);
+    assertThat(send("k", new Add("c"))).startsWith("KEY_USED");
+    assertThat(send("beside it", new Add("b"))).isEqualTo(second);
+    now += 100;
+    String third = send("k", new Add("c"));
+    assertThat(third).startsWith("Note").isEqualTo(send("k", new Add("c")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"14, 0", "15, 2976"})
+  void aSlotOfManyCommandsAndOneTickRemovesABoundedNumberOfKeys(int level, int left) {
+    useLevel(level);
+    IntStream.range(0, 4000).forEach(it -> send("k" + it, new Clear()));
+    var sessions =
+        new OwningSessions<>(
+            served, Codec.of(it -> new byte[0], it -> ""), SessionLimits.defaults());
+    Moment later = new Moment(2, now + 5000);
+
+    for (int i = 0; i < 100; i++) {
+      sessions.apply(SessionRequest.of(0, new SessionCommand.Plain<>(new Clear())), later);
+    }
+    sessions.apply(SessionRequest.tick(), later);
+
+    assertThat(served.tables().orElseThrow().store().keys())
+        .filteredOn(it -> it.table().equals("paxos:used"))
+        .extracting(it -> it.rows())
+        .containsExactly(left);
   }
 
   @Test

@@ -9,12 +9,12 @@ import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.replica.Ledger.Add;
 import io.github.multipaxos.replica.Ledger.Ring;
 import io.github.multipaxos.replica.capacity.TableWarnings;
+import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -95,7 +95,7 @@ class TableMachineTest {
 
   @Test
   void countsTheFailuresOfTooManyKindsTogether() {
-    TableWarnings warnings = new TableWarnings(List::of, () -> false);
+    TableWarnings warnings = Transactions.of(new Desk()).warnings();
 
     for (int i = 0; i < 300; i++) {
       warnings.onFailure("call " + i % 150, "", new IllegalStateException(), new Moment(1, 1));

@@ -79,6 +79,10 @@ public final class TableFormats {
                 "snapshot", () -> Values.bytesOf(usedTill(13).snapshot()), it -> repeat(it, 13))
             .computed("digest", () -> text(usedTill(13).digest()))
             .computed("forms", TableFormats::forms),
+        new Format("key-log")
+            .example(
+                "snapshot", () -> Values.bytesOf(usedTill(15).snapshot()), it -> repeat(it, 15))
+            .computed("digest", () -> text(usedTill(15).digest())),
         new Format("timer-turns")
             .example(
                 "tick",
@@ -173,7 +177,7 @@ public final class TableFormats {
     var till = newTill();
     Transactions.of((TableMachine<?, ?, ?>) till.machine())
         .calls()
-        .attach(new LoneCalls(true, true, level >= 13), false);
+        .attach(new LoneCalls(true, true, level >= 13, level >= 15), false);
     pay(till, "erased result", 5);
     pay(till, "erased refusal", 0);
     till.parts().tables().calls().onErasure();

@@ -51,7 +51,7 @@ final class HangWatch<C> {
   /** Called by the watchdog, about ten times a second. */
   void check() {
     SlotCursor<C> cursor = bad.cursor();
-    Place now = cursor.isRunning() ? cursor.place() : Place.NONE;
+    Place now = cursor.runningPlace();
     if (!now.equals(place) || now.equals(Place.NONE)) {
       if (warning != null) {
         warning = null;

@@ -64,6 +64,10 @@ public final class SlotCursor<C> {
 
   private @Nullable CommandRun run;
   private int index;
+
+  /** How many commands that are not passed come before the one that the application has. */
+  private int ahead;
+
   private @Nullable C decoded;
 
   /** Begins a slot, given the rolling hash of those before it. */
@@ -84,9 +88,10 @@ public final class SlotCursor<C> {
     run = next;
   }
 
-  /** Hands the next command to the application. */
-  public void begin(int at) {
+  /** Hands the next command to the application, or to its codec one that is so many further. */
+  public void begin(int at, int further) {
     index = at;
+    ahead = further;
     polls.reset();
     replies.setRepeated(false);
     publish(steps | 1);
@@ -135,8 +140,10 @@ public final class SlotCursor<C> {
     run = null; // an idle node would keep its last batch in memory
   }
 
-  boolean isRunning() {
-    return published() % 2 == 1;
+  /** Returns {@link Place#NONE} unless the application has a command. */
+  Place runningPlace() {
+    int now = published();
+    return now % 2 == 1 ? new Place(slot, now / 2 + ahead) : Place.NONE;
   }
 
   @Nullable Running<C> running() {
@@ -146,7 +153,7 @@ public final class SlotCursor<C> {
     C command = decoded;
     return before % 2 == 0 || in == null || published() != before
         ? null
-        : new Running<>(new Place(slot, before / 2), nameOf(in, at), in, at, command);
+        : new Running<>(new Place(slot, before / 2 + ahead), nameOf(in, at), in, at, command);
   }
 
   CommandName nameOf(CommandRun in, int at) {

@@ -7,13 +7,14 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the node of a machine that a test or a simulation calls by itself. */
-public record LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat, boolean hasKeyRows)
+public record LoneCalls(
+    boolean mustTimersAdvance, boolean mayTimersRepeat, boolean hasKeyRows, boolean isLossless)
     implements Calls {
 
   private static final TableLimits LIMITS = TableLimits.defaults();
 
   public LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat) {
-    this(mustTimersAdvance, mayTimersRepeat, /* hasKeyRows= */ true);
+    this(mustTimersAdvance, mayTimersRepeat, /* hasKeyRows= */ true, /* isLossless= */ true);
   }
 
   @Override

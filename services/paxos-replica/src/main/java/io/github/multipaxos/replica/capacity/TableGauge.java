@@ -26,7 +26,9 @@ public final class TableGauge implements Capacity.Gauge {
   @Override
   public long reachedHeapLimit(long ownLimit) {
     store.checkIntact(); // The session catches all while it encodes a result.
-    return store.backing().isOnDisk() ? 0 : room.reachedLimit(bytes(), store.padding(), ownLimit);
+    return store.backing().isOnDisk()
+        ? room.reachedLimit(store.residentSize().heapBytes(), 0, ownLimit == 0 ? 0 : Long.MAX_VALUE)
+        : room.reachedLimit(bytes(), store.padding(), ownLimit);
   }
 
   @Override

@@ -18,9 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /** The warnings about the failed calls, the parked timers and the size of tables. Thread-safe. */
 public final class TableWarnings {
@@ -43,8 +41,7 @@ public final class TableWarnings {
 
   private static final Label OTHER = new Label("other", "other");
 
-  private final Supplier<List<Store.Size>> sizes;
-  private final BooleanSupplier isOnDisk;
+  private final Store<?> store;
   private final Map<Label, Long> counts = new LinkedHashMap<>();
 
   /** One for each class of command and of exception, so that a frequent bug hides no other. */
@@ -65,9 +62,8 @@ public final class TableWarnings {
 
   private volatile boolean areTimersOverdue;
 
-  public TableWarnings(Supplier<List<Store.Size>> sizes, BooleanSupplier isOnDisk) {
-    this.isOnDisk = isOnDisk;
-    this.sizes = sizes;
+  public TableWarnings(Store<?> store) {
+    this.store = store;
   }
 
   ProcessHeap heap() {
@@ -90,7 +86,7 @@ public final class TableWarnings {
   }
 
   List<Store.Size> sizesInHeap() {
-    return isOnDisk.getAsBoolean() ? List.of() : sizes.get();
+    return store.backing().isOnDisk() ? List.of(store.residentSize()) : store.sizes();
   }
 
   /** The copies of a machine that tests and simulations run are never running, and log nothing. */
@@ -161,7 +157,7 @@ public final class TableWarnings {
   public List<NodeWarning> all() {
     List<NodeWarning> all = new ArrayList<>();
     addFailures(all);
-    List<Store.Size> own = sizes.get();
+    List<Store.Size> own = store.sizes();
     addParked(own, all);
     if (areTimersOverdue) {
       all.add(
@@ -173,7 +169,7 @@ public final class TableWarnings {
                   + " Unless a backlog is draining, look for handlers that"
                   + " schedule each other without a pause, or that add to full tables"));
     }
-    if (!isOnDisk.getAsBoolean() && !own.isEmpty()) {
+    if (!store.backing().isOnDisk() && !own.isEmpty()) {
       heap.warning().ifPresent(all::add);
     }
     return all;

@@ -131,7 +131,7 @@ public final class EarlierKeys {
               ? tables.replies.headMap(end)
               : tables.replies;
       store.begin(/* mayWrite= */ true);
-      StoredBytes.removeHead(expired, EXPIRED_PER_REQUEST, KeyRows.REPLY_BYTES_PER_REQUEST);
+      StoredBytes.removeHead(expired, EXPIRED_PER_REQUEST, KeyRows.REPLY_BYTES_AT_A_TIME);
       store.commit();
     }
   }

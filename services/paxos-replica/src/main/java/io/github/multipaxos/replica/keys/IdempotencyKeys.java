@@ -16,9 +16,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +33,6 @@ public final class IdempotencyKeys {
   /** The records with the hidden tables. */
   public static final List<Class<?>> TABLES =
       List.of(EarlierKeys.KeyTables.class, KeyRows.Tables.class);
-
-  /** In a row, so much of the SHA-256 of a command precedes its {@link CommandForm}. */
-  private static final int SHA_BYTES = KeyRows.COMMAND_BYTES - Integer.BYTES;
 
   /**
    * A command with a key.
@@ -50,14 +49,17 @@ public final class IdempotencyKeys {
     }
   }
 
+  private final Store<?> store;
   private final EarlierKeys earlier;
   private final KeyRows rows;
   private final Codec<Object> replies;
   private final MessageDigest sha;
+  private final Queue<Lookup> expected = new ArrayDeque<>();
 
   public IdempotencyKeys(Store<?> store, Codec<Object> replies) {
+    this.store = store;
     this.earlier = new EarlierKeys(store);
-    this.rows = new KeyRows(store);
+    this.rows = store.keyRows();
     this.replies = replies;
     try {
       sha = MessageDigest.getInstance("SHA-256");
@@ -66,14 +68,33 @@ public final class IdempotencyKeys {
     }
   }
 
+  /** Hashes the keys of the next commands, and fetches their places together (rule ST16). */
+  public void expect(List<Keyed> requests) {
+    expected.clear();
+    requests.forEach(it -> expected.add(hash(it)));
+    expected.forEach(it -> rows.expect(idOf(it.key)));
+  }
+
   public Lookup lookUp(Keyed request, Moment at) {
+    Lookup next = expected.peek();
+    Lookup hashed =
+        next != null && isSame(next.request, request) ? expected.remove() : hash(request);
+    Use first = earlier.find(hashed.key, at.timeMillis());
+    first = first != null ? first : rows.find(idOf(hashed.key), at.timeMillis());
+    return first == null ? hashed : new Lookup(request, hashed.key, hashed.command, first);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // equals() would run code of the application
+  private static boolean isSame(Keyed one, Keyed other) {
+    return one == other;
+  }
+
+  private Lookup hash(Keyed request) {
     byte[] text = request.key().getBytes(StandardCharsets.UTF_8);
     byte[] key = sha.digest(text);
     sha.update(text); // Its stored hash would let a reader of the tables confirm a guessed command.
     sha.update(loggedOf(request).buffer());
-    Use first = earlier.find(key, at.timeMillis());
-    return new Lookup(
-        request, key, sha.digest(), first != null ? first : rows.find(idOf(key), at.timeMillis()));
+    return new Lookup(request, key, sha.digest(), null);
   }
 
   private static Bytes loggedOf(Keyed request) {
@@ -96,8 +117,8 @@ public final class IdempotencyKeys {
   /** Returns the reply to a command whose key is known. */
   public Object repeat(Lookup found) {
     Use first = Objects.requireNonNull(found.first);
-    boolean hasForm = first.command().length == KeyRows.COMMAND_BYTES;
-    int length = hasForm ? SHA_BYTES : found.command.length;
+    boolean hasForm = first.command().length == KeyRows.COMMAND_BYTES_IN_ROW;
+    int length = hasForm ? KeyRows.COMMAND_BYTES : first.command().length;
     if (!Arrays.equals(first.command(), 0, length, found.command, 0, length)) {
       return new ApplyFailure(ApplyFailure.ofUsedKey(first.code()));
     }
@@ -126,13 +147,18 @@ public final class IdempotencyKeys {
     RefusedException refusal = reply instanceof ApplyFailure failure ? failure.asRefusal() : null;
     String code = refusal == null ? "" : refusal.code();
     long untilMillis = at.timeMillis() + found.request.retentionMillis();
+    if (hasKeyRows && refusal != null && refusal.retryAfter().isPresent()) {
+      return;
+    }
+    Use use = new Use(found.command, code, encode(reply, maxResultBytes));
     if (!hasKeyRows) {
-      earlier.add(
-          found.key, untilMillis, new Use(found.command, code, encode(reply, maxResultBytes)));
-    } else if (refusal == null || refusal.retryAfter().isEmpty()) {
-      byte[] command = Arrays.copyOf(found.command, KeyRows.COMMAND_BYTES);
-      ByteBuffer.wrap(command).putInt(SHA_BYTES, formOf(found));
-      rows.add(idOf(found.key), untilMillis, new Use(command, code, encode(reply, maxResultBytes)));
+      earlier.add(found.key, untilMillis, use);
+    } else if (store.isLossless()) {
+      rows.add(idOf(found.key), untilMillis, use, at.timeMillis());
+    } else {
+      byte[] command = Arrays.copyOf(found.command, KeyRows.COMMAND_BYTES_IN_ROW);
+      ByteBuffer.wrap(command).putInt(KeyRows.COMMAND_BYTES, formOf(found));
+      rows.addWithRow(idOf(found.key), untilMillis, new Use(command, code, use.reply()));
     }
   }
 
@@ -145,9 +171,12 @@ public final class IdempotencyKeys {
     }
   }
 
-  public void expire(Moment at) {
-    earlier.expire(at.timeMillis());
-    rows.expire(at.timeMillis());
+  /** Removes some expired keys. From level 15 on, a slot of many commands does not pay for each. */
+  public void expire(Moment at, boolean isCommand) {
+    if (!isCommand || !store.isLossless()) {
+      earlier.expire(at.timeMillis());
+      rows.expire(at.timeMillis());
+    }
   }
 
   public long nextDeadlineMillis() {

@@ -80,9 +80,9 @@ public final class TableParts<S, C> {
     runner.timerTurns().ignoreCosts();
   }
 
-  /** Lets a copy of the machine fire as many timers as this one may in its present request. */
+  /** Lets a copy of the machine fire timers and remove keys as this one does in its request. */
   public void shareTimerAllowanceWith(TableParts<?, ?> copy) {
-    copy.transactions.firing().allow(transactions.firing().allowance());
+    runner.timerTurns().shareWith(copy.runner.timerTurns());
   }
 
   /** Lets a copy of the machine, which has no node of its own, follow the level of this one. */

@@ -23,11 +23,15 @@ import io.github.multipaxos.replica.types.MachineBase;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplyCodec;
 import io.github.multipaxos.replica.types.Results;
+import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.table.store.LikelyKeys;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -51,6 +55,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   private final MigrationWatch migrationWatch;
   private final TimerTurns timerTurns;
   private final StepTrial stepTrial;
+  private final LikelyKeys likelyKeys;
   private int maxResultBytes = SessionLimits.defaults().maxResultBytes();
   private volatile @Nullable Capacity capacity;
   private boolean interruptsRequests = true;
@@ -68,6 +73,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
             transactions.migrations(), this::capacity, this::nanos, transactions::part);
     this.timerTurns = new TimerTurns(transactions, this::nanos, this::isFull);
     this.stepTrial = new StepTrial(transactions.migrations(), transactions.calls(), this::nanos);
+    this.likelyKeys = transactions.store().newLikelyKeys();
     this.queries = queries;
     this.results = types.results();
     boolean takesKeys = EarlierKeys.areKeptIn(transactions.store());
@@ -147,6 +153,28 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     Moment next = new Moment(at.slot() + 1, at.timeMillis(), at.commandVersion());
     transactions.setMoment(next);
     return stepTrial.measure(step, budgetNanos, next);
+  }
+
+  @Override
+  public void expect(Collection<?> requests) {
+    List<Object> commands = new ArrayList<>(requests.size());
+    List<Keyed> withKeys = new ArrayList<>();
+    for (Object it : requests) {
+      Object command =
+          switch (it instanceof SessionRequest<?> request ? request.command().orElse(null) : null) {
+            case SessionCommand.Exec<?> exec -> exec.command();
+            case SessionCommand.Plain<?> plain -> plain.command();
+            case null, default -> it;
+          };
+      commands.add(Keyed.inner(command));
+      if (command instanceof Keyed keyed) {
+        withKeys.add(keyed);
+      }
+    }
+    if (keys != null) {
+      keys.expect(withKeys);
+    }
+    likelyKeys.expect(commands);
   }
 
   @Override
@@ -242,7 +270,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     }
     timerTurns.around(() -> machine.onTime(at), at);
     if (keys != null) { // It follows the timers, since a second run repeats what precedes them.
-      keys.expire(at);
+      keys.expire(at, timerTurns.isInCommand());
     }
   }
 

@@ -30,6 +30,7 @@ public final class TimerTurns implements TimerTurn.Taker {
   private final TimerGrowth growth = new TimerGrowth();
   private final TimerProposals proposals;
   private @Nullable TimerTurn turn;
+  private boolean isInCommand;
   private boolean isInForce;
   private boolean isHeldBack;
   private boolean measures = true;
@@ -56,10 +57,22 @@ public final class TimerTurns implements TimerTurn.Taker {
   @Override
   public void onRequest(@Nullable TimerTurn given) {
     turn = given;
+    isInCommand = given == null;
     isInForce = transactions.calls().hasTimerTurns();
     isHeldBack &= isInForce;
     firing.allow(allowance(given == null ? 0 : given.repeats()));
     pace.setInCommands(given == null, clock);
+  }
+
+  /** Returns whether the present request is known to be no tick. */
+  public boolean isInCommand() {
+    return isInCommand;
+  }
+
+  /** Lets a copy of the machine do in its next request what this one may do in its present one. */
+  public void shareWith(TimerTurns copy) {
+    copy.isInCommand = isInCommand;
+    copy.firing.allow(firing.allowance());
   }
 
   private Allowance allowance(int repeats) {

@@ -110,7 +110,7 @@ public final class Transactions<S> {
     this.given = given;
     this.firing = new TimerFiring(store, this::fire);
     this.stalled = new StalledTimers(store);
-    this.warnings = new TableWarnings(store::sizes, store.backing()::isOnDisk);
+    this.warnings = new TableWarnings(store);
   }
 
   /** The machine may be a proxy, which passes on only the calls of public and protected methods. */

@@ -16,13 +16,18 @@ import org.jspecify.annotations.Nullable;
 public final class HeapTree implements Tree {
 
   private static final int WIDTH = 32;
+  private static final int EXPECTED_BITS = 9;
 
   private static final class Found implements Position {
     private Object key;
     private final byte[] sortBytes;
+    private final long start;
     private int rank;
     private Node leaf = Node.EMPTY;
+
+    /** Is negative if the key has no row. */
     private int index;
+
     private byte @Nullable [] found;
     private long keyHash;
 
@@ -35,6 +40,30 @@ public final class HeapTree implements Tree {
     Found(Object key, byte[] sortBytes) {
       this.key = key;
       this.sortBytes = sortBytes;
+      this.start = SortedKeys.head(sortBytes, 0);
+    }
+
+    /** Returns the child with the key. It is not cast, because that would wait for it. */
+    Object descend(Node inner, Keys order) {
+      int place = inner.search(sortBytes, start, key, order);
+      int child = place < 0 ? ~place : place + 1;
+      rank += inner.rowsBefore(child);
+      return inner.slots()[child];
+    }
+
+    void arrive(Node last, Keys order) {
+      index = last.search(sortBytes, start, key, order);
+      rank += index < 0 ? ~index : index;
+      leaf = index < 0 ? Node.EMPTY : last;
+    }
+
+    void readRow() {
+      if (index >= 0) {
+        keyHash = leaf.hashAt(index); // The processor fetches it beside the row.
+        key = leaf.get(index);
+        found = (byte[]) leaf.slots()[index];
+        present = found;
+      }
     }
 
     @Override
@@ -68,6 +97,9 @@ public final class HeapTree implements Tree {
   private Node root;
   private @Nullable Object token;
 
+  /** The places of some keys, by their hashes. They hold until a node is replaced. */
+  private @Nullable Found @Nullable [] expected;
+
   @SuppressWarnings("UnusedVariable") // see Node.prefetchRows
   private int prefetched;
 
@@ -89,64 +121,106 @@ public final class HeapTree implements Tree {
 
   @Override
   public Position find(Object key) {
-    Found at = new Found(key, order.sortBytes(key));
-    long start = SortedKeys.head(at.sortBytes, 0);
-    int rank = 0;
-    int sum = 0;
-    for (Node node = root; ; ) {
-      sum += node.height() <= 1 ? node.prefetchSearch() : 0;
-      int index = node.search(at.sortBytes, start, key, order);
-      if (node.isLeaf()) {
-        if (index >= 0) {
-          at.keyHash = node.hashAt(index); // The processor fetches it beside the row.
-          at.key = node.get(index);
-          at.found = (byte[]) node.slots()[index];
-          at.present = at.found;
-          at.leaf = node;
-          at.index = index;
-        }
-        at.rank = rank + (index < 0 ? ~index : index);
-        at.prefetched = sum;
-        return at;
+    Found at = takeExpected(key);
+    if (at == null) {
+      at = new Found(key, order.sortBytes(key));
+      Node node = root;
+      int sum = 0;
+      for (; !node.isLeaf(); node = (Node) at.descend(node, order)) {
+        sum += node.height() == 1 ? node.prefetchSearch() : 0;
       }
-      int child = index < 0 ? ~index : index + 1;
-      rank += node.rowsBefore(child);
-      node = node.child(child);
+      at.prefetched = sum + node.prefetchSearch();
+      at.arrive(node, order);
     }
+    at.readRow();
+    return at;
   }
 
-  /** Descends with all keys together, so that the processor fetches their nodes at once. */
+  private @Nullable Found takeExpected(Object key) {
+    @Nullable Found[] all = expected;
+    if (all == null) {
+      return null;
+    }
+    int place = placeOf(key);
+    Found at = all[place];
+    if (at == null || !key.equals(at.key)) {
+      return null;
+    }
+    all[place] = null;
+    return at;
+  }
+
+  private static int placeOf(Object key) {
+    return key.hashCode() * 0x9E37_79B9 >>> (Integer.SIZE - EXPECTED_BITS);
+  }
+
+  @Override
+  public void expect(Object[] keys) {
+    @Nullable Found[] next = new Found[1 << EXPECTED_BITS];
+    Found[] all = locate(keys, keys.length);
+    @Nullable Object[] rows = rowsOf(all, new Object[all.length]);
+    int sum = 0;
+    for (Found at : all) {
+      sum += at.index < 0 ? 0 : at.leaf.prefetchKey(at.index);
+    }
+    for (Object it : rows) {
+      sum += it instanceof byte[] row && row.length > 0 ? row[row.length - 1] : 0;
+    }
+    for (Found at : all) {
+      next[placeOf(at.key)] = at;
+    }
+    prefetched = sum;
+    expected = next;
+  }
+
   @Override
   public void findAll(Object[] keys, int count, @Nullable Object[] values) {
-    byte[][] sortBytes = new byte[count][];
-    long[] starts = new long[count];
-    Node[] nodes = new Node[count];
+    rowsOf(locate(keys, count), values);
+  }
+
+  /**
+   * Descends with all keys together. The loops that touch the next nodes do nothing else, so that
+   * the processor fetches many of them at once.
+   */
+  private Found[] locate(Object[] keys, int count) {
+    Found[] all = new Found[count];
+    Object[] nodes = new Object[count];
     int sum = 0;
     for (int i = 0; i < count; i++) {
       sum += keys[i] instanceof Long number ? number.intValue() : 0;
     }
     for (int i = 0; i < count; i++) {
-      sortBytes[i] = order.sortBytes(keys[i]);
-      starts[i] = SortedKeys.head(sortBytes[i], 0);
+      all[i] = new Found(keys[i], order.sortBytes(keys[i]));
       nodes[i] = root;
     }
     for (int height = root.height(); height > 0; height--) {
       for (int i = 0; i < count; i++) {
-        int index = nodes[i].search(sortBytes[i], starts[i], keys[i], order);
-        nodes[i] = nodes[i].child(index < 0 ? ~index : index + 1);
+        nodes[i] = all[i].descend((Node) nodes[i], order);
       }
-      for (int i = 0; height <= 2 && i < count; i++) {
-        sum += nodes[i].prefetchSearch();
+      for (int i = 0; height <= 3 && i < count; i++) {
+        sum += ((Node) nodes[i]).height();
+      }
+      for (int i = 0; height <= 3 && i < count; i++) {
+        sum += ((Node) nodes[i]).prefetchSearch();
       }
     }
     for (int i = 0; i < count; i++) {
-      int index = nodes[i].search(sortBytes[i], starts[i], keys[i], order);
-      values[i] = index < 0 ? null : nodes[i].slots()[index];
+      all[i].arrive((Node) nodes[i], order);
     }
-    for (int i = 0; i < count; i++) {
+    prefetched = sum;
+    return all;
+  }
+
+  private @Nullable Object[] rowsOf(Found[] all, @Nullable Object[] values) {
+    for (int i = 0; i < all.length; i++) {
+      values[i] = all[i].index < 0 ? null : all[i].leaf.slots()[all[i].index];
+    }
+    int sum = 0;
+    for (int i = 0; i < all.length; i++) {
       sum += values[i] instanceof byte[] value ? value.length : 0;
     }
     prefetched = sum;
+    return values;
   }
 
   /** Returns the number of rows before a bound. */
@@ -181,6 +255,7 @@ public final class HeapTree implements Tree {
   }
 
   private void change(Found at, byte @Nullable [] value, boolean mayReadKeys) {
+    expected = null;
     Object own = token;
     if (own == null) {
       own = new Object();

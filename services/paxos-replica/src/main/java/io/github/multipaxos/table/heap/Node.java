@@ -124,7 +124,11 @@ final class Node extends SortedKeys {
   @SuppressWarnings("ReferenceEquality") // only the reads matter
   int prefetchSearch() {
     int last = keyCount() - 1;
-    return last < 0 ? 0 : prefetchHeads() + (slots[last >> 1] == slots[last] ? 0 : 1);
+    return last < 0
+        ? 0
+        : prefetchHeads()
+            + (slots[last >> 1] == slots[last] ? 0 : 1)
+            + (isLeaf() ? 0 : ends[last >> 2] + ends[last]);
   }
 
   private SortedKeys firstKey() {

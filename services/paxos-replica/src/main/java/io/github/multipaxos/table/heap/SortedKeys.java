@@ -107,6 +107,11 @@ sealed class SortedKeys permits Node {
         : (int) (heads[last >> 2] + heads[last >> 1] + heads[last - (last >> 2)] + heads[last]);
   }
 
+  /** Likewise reads what a change of one row needs. */
+  int prefetchKey(int index) {
+    return (int) hashAt(index) + (keys[index] == null ? 0 : 1);
+  }
+
   long hashAt(int index) {
     long[] known = hashes;
     return known == null ? 0 : known[index];

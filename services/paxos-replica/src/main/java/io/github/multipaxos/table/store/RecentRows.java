@@ -3,7 +3,10 @@ package io.github.multipaxos.table.store;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.tree.Tree;
+import java.util.Arrays;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class RecentRows {
 
   private static final int SIZE = 4;
+  private static final int MAX_WATCHED = 256;
 
   private final RowFormat format;
   private final Keys keys;
@@ -26,6 +30,11 @@ final class RecentRows {
 
   private final @Nullable Object[] encoded = new Object[SIZE];
   private final @Nullable Object[] decoded = new Object[SIZE];
+
+  /** The hashes of the first keys that were looked for, while {@link LikelyKeys} watches. */
+  private int[] asked = {};
+
+  private int askedCount;
   private int nextPosition;
   private int nextValue;
   private boolean hasPositions;
@@ -47,12 +56,28 @@ final class RecentRows {
         return known;
       }
     }
+    if (askedCount < asked.length) {
+      asked[askedCount++] = key.hashCode();
+    }
     Tree.Position at = tree.find(key);
     hasPositions = true;
     positions[nextPosition] = at;
     wanted[nextPosition] = key;
     nextPosition = (nextPosition + 1) % SIZE;
     return at;
+  }
+
+  void watch() {
+    asked = new int[MAX_WATCHED];
+    askedCount = 0;
+  }
+
+  /** Returns the hashes of the keys that were looked for since {@link #watch}. */
+  Set<Integer> endWatch() {
+    Set<Integer> hashes = Arrays.stream(asked, 0, askedCount).boxed().collect(Collectors.toSet());
+    asked = new int[0];
+    askedCount = 0;
+    return hashes;
   }
 
   /** Returns the value of some bytes, which is shared only if it is immutable. */

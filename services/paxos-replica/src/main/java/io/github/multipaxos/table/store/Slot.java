@@ -68,6 +68,10 @@ final class Slot implements Place {
     return part;
   }
 
+  RecentRows recent() {
+    return recent;
+  }
+
   Component view() {
     return view;
   }

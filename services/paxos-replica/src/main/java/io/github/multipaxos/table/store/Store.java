@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -73,6 +74,7 @@ public final class Store<S> {
   private final List<Slot> ofMigrations;
   private final Slot[] sized;
   private final MigrationCursors migrations;
+  private final @Nullable KeyRows keyRows;
   private final Access access = new Access();
   private final Journal journal = new Journal(() -> slots.forEach(Slot::beforeChange));
   private final Backing backing = new Backing(slots, access, journal);
@@ -135,11 +137,35 @@ public final class Store<S> {
     NewerRows newer = new NewerRows(ofMigrations.get(2), own, access, journal);
     migrations = new MigrationCursors(ofMigrations.get(0), ofMigrations.get(1), newer);
     state = schema.create().apply(Arrays.copyOf(views, schema.parts().size()));
+    keyRows = hidden.stream().anyMatch(Store::hasKeys) ? new KeyRows(this) : null;
   }
 
   /** Creates what shows the components of the application to people. */
   public Catalog newCatalog() {
     return new Catalog(schema.parts(), owners, journal, access);
+  }
+
+  /** Returns the idempotency keys, if the schema has {@link KeyRows.Tables}. */
+  public KeyRows keyRows() {
+    return Objects.requireNonNull(keyRows);
+  }
+
+  private static boolean hasKeys(Slot slot) {
+    return slot.part().name().equals(KeyRows.USED);
+  }
+
+  private Totals loggedKeys() {
+    return keyRows == null ? Totals.NONE : keyRows.totals();
+  }
+
+  private Totals totalsOf(Slot slot) {
+    return (hasKeys(slot) ? loggedKeys() : Totals.NONE).plus(slot.live());
+  }
+
+  /** Creates what fetches the rows that commands are likely to need. */
+  public LikelyKeys newLikelyKeys() {
+    return new LikelyKeys(
+        slots.stream().filter(it -> !hidden.contains(it) && it.keys().isNatural()).toList());
   }
 
   public Backing backing() {
@@ -556,6 +582,9 @@ public final class Store<S> {
       for (int i = 0; i < count; i++) {
         if (owners[i] instanceof Slot slot) {
           Rows rows = slot.live().fork();
+          if (keyRows != null && i >= schema.parts().size()) {
+            keyRows.complete(slot, rows);
+          }
           components[i] =
               Component.at(
                   hasEnded == null ? rows : new EndingPlace(rows, hasEnded), slot.format().kind());
@@ -573,6 +602,7 @@ public final class Store<S> {
     for (Slot slot : slots) { // so that the heap need not hold two states
       slot.restore(null);
     }
+    reloadKeys();
     backing.write();
     Object[] restored;
     Rows.REPLACED.set(slots.stream().map(Slot::live).toList());
@@ -591,14 +621,21 @@ public final class Store<S> {
     }
     backing.write();
     migrations.reload();
+    reloadKeys();
     lastRestore = Duration.ofNanos(System.nanoTime() - began);
+  }
+
+  private void reloadKeys() {
+    if (keyRows != null) {
+      keyRows.reload();
+    }
   }
 
   /** Returns the sum of the hashes of all rows (rule TB8). Called between two calls. */
   public long digest() {
     access.checkIntact();
     acceptTokens();
-    long sum = 0;
+    long sum = loggedKeys().hash();
     for (Slot slot : slots) {
       sum += isCompared(slot) ? slot.live().hash() : 0;
     }
@@ -616,7 +653,8 @@ public final class Store<S> {
     List<TableKeys> keys = new ArrayList<>();
     for (Slot slot : slots) {
       if (isCompared(slot) && slot.format().kind() != RowFormat.Kind.CELL) {
-        keys.add(new TableKeys(slot.part().name(), slot.live().size(), slot.live().keySum()));
+        Totals totals = totalsOf(slot);
+        keys.add(new TableKeys(slot.part().name(), totals.rows(), totals.keySum()));
       }
     }
     return keys;
@@ -629,7 +667,7 @@ public final class Store<S> {
     for (Slot slot : slots) {
       if (isCompared(slot)) {
         values.add(
-            new TableValues(slot.part().name(), slot.live().hash(), slot.live().components()));
+            new TableValues(slot.part().name(), totalsOf(slot).hash(), slot.live().components()));
       }
     }
     tokens.forEach(it -> values.add(new TableValues(it.name(), it.hash(), null)));
@@ -671,7 +709,7 @@ public final class Store<S> {
    * leaves out the cursors, so that full tables reject no migration for the sake of those.
    */
   public long heapBytes() {
-    long sum = 0;
+    long sum = loggedKeys().heapBytes();
     for (Slot slot : sized) { // Each command asks for this.
       Rows rows = slot.live();
       sum += rows.heapBytes();
@@ -680,6 +718,12 @@ public final class Store<S> {
       }
     }
     return sum;
+  }
+
+  /** Returns what is in the heap even if the rows are on disk. Called by any thread. */
+  public Size residentSize() {
+    Totals keys = loggedKeys();
+    return new Size(KeyRows.USED, keys.rows(), 0, keys.heapBytes());
   }
 
   /** Sets what gives the unused room behind an array of a length, before there is any row. */
@@ -702,11 +746,12 @@ public final class Store<S> {
     List<TableSize> indexes = new ArrayList<>();
     for (Slot slot : slots) {
       Rows rows = slot.live();
-      if (ofMigrations.contains(slot) || (rows.size() == 0 && hidden.contains(slot))) {
+      Totals totals = totalsOf(slot);
+      if (ofMigrations.contains(slot) || (totals.rows() == 0 && hidden.contains(slot))) {
         continue;
       }
       String name = slot.part().name();
-      tables.add(TableSize.of(name, rows.size(), rows.heapBytes()));
+      tables.add(TableSize.of(name, totals.rows(), totals.heapBytes()));
       for (IndexRows it : rows.indexes()) {
         indexes.add(
             TableSize.of(
@@ -722,8 +767,9 @@ public final class Store<S> {
     for (Slot slot : slots) {
       Rows rows = slot.live();
       String place = hidden.contains(slot) ? slot.part().name() : slot.part().place();
-      long bytes = rows.heapBytes() + rows.padding();
-      sizes.add(new Size(place, rows.size(), rows.parkedCount(), bytes));
+      Totals totals = totalsOf(slot);
+      long bytes = totals.heapBytes() + rows.padding();
+      sizes.add(new Size(place, totals.rows(), rows.parkedCount(), bytes));
       rows.indexes()
           .forEach(
               it ->

@@ -70,6 +70,12 @@ public interface Tree {
   }
 
   /**
+   * Says that the writer will soon find some keys of a natural order, which only saves time. From
+   * then on, no other thread may find keys in this tree.
+   */
+  default void expect(Object[] keys) {}
+
+  /**
    * Stores a value, or removes the row for null. The tree must be as it was when it was asked, but
    * in the heap other rows may have got new values since.
    */

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
+import io.github.multipaxos.replica.simulation.ModelTrees;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.EndedSessions;
 import io.github.multipaxos.table.store.KeyRows;
 import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.table.store.Stores;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -32,7 +35,7 @@ class FullProcessTest {
   private final TableGauge gauge = run(store);
 
   private TableGauge run(Store<State> tables) {
-    TableWarnings warnings = new TableWarnings(tables::sizes, () -> false);
+    TableWarnings warnings = new TableWarnings(tables);
     warnings.useHeap(heap);
     warnings.setRunning(true);
     running.add(warnings);
@@ -60,12 +63,13 @@ class FullProcessTest {
         new Store<>(
             Store.<State>schemaOf(State.class, IdempotencyKeys.TABLES, new Converter<?>[0]));
     run(other);
-    KeyRows keys = new KeyRows(other);
+    KeyRows keys = other.keyRows();
     for (int i = 0; i < 40; i++) {
       keys.add(
           new UUID(0, i),
           1000,
-          new KeyRows.Use(new byte[KeyRows.COMMAND_BYTES], "", new byte[2000]));
+          new KeyRows.Use(new byte[KeyRows.COMMAND_BYTES], "", new byte[2000]),
+          0);
     }
     putRows(store, 1);
     nanos += 1_000_000_000;
@@ -75,6 +79,26 @@ class FullProcessTest {
         .doesNotContain("remove rows");
     assertThat(gauge.remedy(/* isForHeap= */ true)).contains("retention of idempotency keys");
     assertThat(gauge.remedy(/* isForHeap= */ false)).isEqualTo("remove rows");
+  }
+
+  @Test
+  void theIndexOfTheKeysFillsTheHeapOfTablesOnDisk() throws IOException {
+    Store<State> onDisk =
+        new Store<>(
+            Store.<State>schemaOf(State.class, IdempotencyKeys.TABLES, new Converter<?>[0]));
+    Stores.place(onDisk, new ModelTrees());
+    TableGauge its = run(onDisk);
+    var use = new KeyRows.Use(new byte[KeyRows.COMMAND_BYTES], "", null);
+    putRows(onDisk, 100);
+    putRows(store, 84);
+    assertThat(gauge.reachedHeapLimit(Long.MAX_VALUE)).isZero();
+
+    int keys = 0;
+    for (; keys < 400_000 && its.reachedHeapLimit(Long.MAX_VALUE) == 0; keys++) {
+      onDisk.keyRows().add(new UUID(keys, 0), 1000, use, 0);
+    }
+
+    assertThat(keys * 16L).isBetween(MIB, 3 * MIB);
   }
 
   @Test

@@ -40,6 +40,7 @@ final class Customers {
   private final Set<String> reminded = new TreeSet<>();
   private final Deque<Requests.Upload> uploads = new ArrayDeque<>();
   private long nextDocument;
+  private int sentAhead;
   private boolean isOpen = true;
 
   Customers(Cluster cluster, Callers callers, RandomSource random) {
@@ -51,7 +52,7 @@ final class Customers {
 
   void start() {
     cluster.every(
-        Duration.ofNanos(Cluster.SECOND / cluster.plan.rate()), () -> onAnyMember(this::send));
+        Duration.ofNanos(Cluster.SECOND / cluster.plan.rate()), () -> onAnyMember(this::sendNext));
     cluster.every(Duration.ofMillis(900), () -> onAnyMember(this::read));
     cluster.every(Duration.ofMillis(400), () -> onAnyMember(this::upload));
     cluster.every(
@@ -111,6 +112,20 @@ final class Customers {
     var _ =
         callers.query(
             node, random.chance(0.9) ? new Requests.Show(name()) : new Requests.InRegion(letter));
+  }
+
+  /** Now and then the next commands come at once, so that a slot has a batch of them. */
+  private void sendNext(Node node) {
+    if (sentAhead > 0) {
+      sentAhead--;
+      return;
+    } else if (random.chance(0.02)) {
+      cluster.story.count("a batch of commands");
+      sentAhead = 4 + random.below(cluster.plan.rate() / 2);
+    }
+    for (int i = 0; i <= sentAhead; i++) {
+      send(node);
+    }
   }
 
   private void send(Node node) {

@@ -15,10 +15,10 @@ import io.github.multipaxos.replica.simulation.shop.Shop;
 import io.github.multipaxos.replica.transaction.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionId;
-import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.wrapper.TableKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class MeteredShop implements Meter {
 
   private static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** The hidden table with a row for each idempotency key. */
+  /** The hidden table whose size is the number of the idempotency keys. */
   private static final String KEYS = "paxos:used";
 
   private final Node member;
@@ -70,7 +70,7 @@ final class MeteredShop implements Meter {
         new ModelHeap(
             cluster.plan,
             member.heapBytes,
-            () -> store.backing().isOnDisk() ? 0 : store.heapBytes(),
+            () -> store.backing().isOnDisk() ? store.residentSize().heapBytes() : store.heapBytes(),
             () -> member.hasCache);
     transactions.warnings().useHeap(new ProcessHeap(heap, process::nanos));
     if (member.id % 2 == 1) { // These members keep a large step in parts, and the others whole.
@@ -217,11 +217,17 @@ final class MeteredShop implements Meter {
 
   /** Runs a part of a request, and charges the rows that it removes from a table. */
   private <T> T removingFrom(String table, Supplier<T> work) {
-    Table<?, ?> rows = store.table(table);
-    int before = store.read(rows::size);
+    long before = sizeOf(table);
     T result = work.get();
-    spendOnRows(Math.max(0, before - store.read(rows::size)));
+    spendOnRows(Math.max(0, before - sizeOf(table)));
     return result;
+  }
+
+  private long sizeOf(String table) {
+    return store.keys().stream()
+        .filter(it -> it.table().equals(table))
+        .mapToLong(TableKeys::rows)
+        .sum();
   }
 
   private void beginCall(long slotOfRequest) {

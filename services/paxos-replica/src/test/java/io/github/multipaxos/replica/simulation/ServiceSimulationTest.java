@@ -107,7 +107,8 @@ class ServiceSimulationTest {
 
     System.out.println(SEEDS + " runs of the service: " + all);
     assertThat(failures).isEmpty();
-    assertThat(all.counts()).containsKeys("a query", "a batch of the outbox", "an audit");
+    assertThat(all.counts())
+        .containsKeys("a query", "a batch of commands", "a batch of the outbox", "an audit");
     if (SEEDS >= ENOUGH_SEEDS) {
       assertThat(early.counts().keySet()).containsAll(expectedEvents());
     }

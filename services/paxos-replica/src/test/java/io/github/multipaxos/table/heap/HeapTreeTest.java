@@ -110,6 +110,37 @@ class HeapTreeTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {4, 32})
+  void findsExpectedKeysAsTheyAreAfterAnyChange(int width) {
+    Random random = new Random(width);
+    HeapTree tree = new HeapTree(new Keys(Long.class), width, Node.EMPTY);
+    NavigableMap<Object, byte[]> rows = new TreeMap<>();
+    List<Kept> kept = new ArrayList<>();
+
+    for (int round = 0; round < 1500; round++) {
+      List<Long> keys = random.longs(12, 0, 300).boxed().toList();
+      tree.expect(keys.toArray());
+      for (long key : keys) {
+        Tree.Position at = tree.find(key);
+        assertThat(at.found()).isSameAs(rows.get(key));
+        byte[] value = random.nextInt(20) == 0 ? null : new byte[1];
+        tree.set(at, value);
+        if (random.nextInt(30) == 0) {
+          tree.undo(at);
+        } else {
+          rows.compute(key, (same, old) -> value);
+        }
+        if (random.nextInt(300) == 0) {
+          kept.add(new Kept(tree.fork(KeyRange.ALL), new TreeMap<>(rows)));
+        }
+      }
+    }
+
+    assertHas(tree, rows);
+    kept.forEach(it -> assertHas(it.tree, it.rows));
+  }
+
   private void transact(Tree tree, Random random, boolean grows, Consumer<Kept> keep) {
     Deque<Tree.Position> changed = new ArrayDeque<>();
     for (int step = random.nextInt(12); step > 0; step--) {

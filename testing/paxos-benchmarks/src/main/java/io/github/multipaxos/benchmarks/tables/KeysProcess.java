@@ -38,7 +38,7 @@ final class KeysProcess implements Answers {
   private final Store<State> store =
       new Store<>(Store.schemaOf(State.class, List.of(KeyRows.Tables.class), new Converter<?>[0]));
   private final Backing backing = store.backing();
-  private final KeyRows keys = new KeyRows(store);
+  private final KeyRows keys = store.keyRows();
   private final int perDay;
   private long added;
   private long longestNanos;
@@ -133,9 +133,8 @@ final class KeysProcess implements Answers {
       random.nextBytes(reply);
 
       long began = System.nanoTime();
-      keys.expire(millis);
       if (keys.find(key, millis) == null) {
-        keys.add(key, millis + DAY_MILLIS, new KeyRows.Use(command, "", reply));
+        keys.add(key, millis + DAY_MILLIS, new KeyRows.Use(command, "", reply), millis);
       }
       if (backing.isOnDisk() && began - maintainedNanos >= MAINTAIN_NANOS) {
         maintainedNanos = began;
