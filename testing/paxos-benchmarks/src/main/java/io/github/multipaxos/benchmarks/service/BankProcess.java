@@ -22,7 +22,7 @@ import java.util.Optional;
 /** A process with a member of the {@link ServiceBank}, or with its remote client. */
 final class BankProcess {
 
-  /** It is short, so that a turn also pays for the removal of its keys. */
+  /** The default is short, so that a turn also pays for the removal of its keys. */
   static final Duration RETENTION = Duration.ofMillis(200);
 
   private static final int ROWS_PER_COMMAND = 1000;
@@ -31,26 +31,30 @@ final class BankProcess {
 
   /**
    * The arguments are the directory, the id of the member or 0 for the client, all members, their
-   * addresses for clients, and the duration of a lease.
+   * addresses for clients, the duration of a lease, and the retention of a key.
    */
   public static void main(String[] args) {
     Path directory = Path.of(args[0]);
     int id = Integer.parseInt(args[1]);
+    Duration retention = Duration.parse(args[5]);
     Answers.serve(
         directory,
         () ->
             id == ReplicaPlacement.CLIENT
-                ? remoteClient(args[3])
-                : member(directory.resolve("member-" + id), id, args[2], args[3], args[4]));
+                ? remoteClient(args[3], retention)
+                : member(
+                    directory.resolve("member-" + id), id, args[2], args[3], args[4], retention));
   }
 
-  private static Answers remoteClient(String addresses) {
+  private static Answers remoteClient(String addresses, Duration retention) {
     String seeds = addresses.replaceAll("[0-9]+=", "");
     var client = RemoteClient.builder(new ServiceBank().service()).seeds(seeds).start();
-    return new Loads(() -> false, (operation, workload) -> driver(client, operation, workload));
+    return new Loads(
+        () -> false, (operation, workload) -> driver(client, operation, workload, retention));
   }
 
-  private static Answers member(Path data, int id, String members, String addresses, String lease)
+  private static Answers member(
+      Path data, int id, String members, String addresses, String lease, Duration retention)
       throws IOException {
     Settings settings =
         Settings.of(
@@ -67,7 +71,7 @@ final class BankProcess {
     Loads loads =
         new Loads(
             () -> replica.node().details().role() == Role.LEADER,
-            (operation, workload) -> driver(replica.client(), operation, workload));
+            (operation, workload) -> driver(replica.client(), operation, workload, retention));
     return request ->
         switch (request.verb()) {
           case "open" -> open(replica.client());
@@ -103,7 +107,7 @@ final class BankProcess {
   }
 
   private static Driver driver(
-      PaxosClient<?, ?, ?> client, Operation operation, Workload workload) {
+      PaxosClient<?, ?, ?> client, Operation operation, Workload workload, Duration retention) {
     return Driver.ofWrites(
         workload,
         switch (operation) {
@@ -112,7 +116,7 @@ final class BankProcess {
               () ->
                   client.call(
                       ServiceBank.anyTransfer(),
-                      CallOptions.defaults().withKey(ServiceBank.anyKey(), RETENTION));
+                      CallOptions.defaults().withKey(ServiceBank.anyKey(), retention));
           case READ ->
               () ->
                   client

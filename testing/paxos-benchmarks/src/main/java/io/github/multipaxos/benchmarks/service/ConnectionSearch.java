@@ -9,9 +9,10 @@ import java.util.StringJoiner;
  * The outcome of a search for the number of connections with which PostgreSQL is fastest.
  *
  * @param best the number with the highest rate
+ * @param rate that rate
  * @param text each number that was tried, with its rate
  */
-record ConnectionSearch(int best, String text) {
+record ConnectionSearch(int best, double rate, String text) {
 
   /** One lower rate may be noise, which must not end the search before the peak. */
   private static final int FALLS = 2;
@@ -43,6 +44,6 @@ record ConnectionSearch(int best, String text) {
     if (falls == 0) {
       text.add("its rate has not fallen, so add larger numbers to --connections");
     }
-    return new ConnectionSearch(best, text.toString());
+    return new ConnectionSearch(best, bestRate, text.toString());
   }
 }

@@ -33,13 +33,14 @@ final class PaxosSide implements Side {
   private static final int MEMBERS = 3;
   private static final int LEADER_POLLS = 600;
 
-  /** The members remove a key within a second after its retention. */
-  private static final Duration KEY_LIFE = BankProcess.RETENTION.plusSeconds(1);
+  /** No turn waits for the removal of keys that are kept for longer. */
+  private static final Duration SHORT_RETENTION = Duration.ofSeconds(10);
 
   private final String name;
   private final List<Cell> cells = new ArrayList<>();
   private final Predicate<Cell> isMeasured;
   private final String lease;
+  private final Duration retention;
   private final List<ReplicaProcess> processes = new ArrayList<>();
   private final String library;
 
@@ -53,11 +54,13 @@ final class PaxosSide implements Side {
       Site parent,
       List<String> jvm,
       List<Cell> loads,
+      Duration retention,
       Predicate<Cell> isMeasured,
       Optional<Baseline> baseline)
       throws IOException, InterruptedException, FailedRunException {
     this.name = baseline.isPresent() ? BASELINE : NAME;
     this.isMeasured = isMeasured;
+    this.retention = retention;
     loads.forEach(it -> cells.add(it.on(name)));
     lease =
         loads.stream().anyMatch(it -> it.operation() == Operation.LEASE_READ) ? LEASE : NO_LEASE;
@@ -75,7 +78,8 @@ final class PaxosSide implements Side {
       Jvm command = Jvm.with(jvm).main(BankProcess.class).environment(classPath);
       processes.add(
           site.start(
-              name + "-" + id, command.add(site.directory(), id, members, addresses, lease)));
+              name + "-" + id,
+              command.add(site.directory(), id, members, addresses, lease, retention)));
     }
     library = leader().call(Line.of("open"), "opened").text("library");
     processes.get(MEMBERS).awaitReady();
@@ -148,14 +152,19 @@ final class PaxosSide implements Side {
     return cell.isEmbedded() ? leader() : processes.get(MEMBERS);
   }
 
+  /** The members begin to remove a key within a second after its retention. */
   @Override
   public Duration delay(Operation operation) {
-    return operation == Operation.KEYED_TRANSFER ? KEY_LIFE : Duration.ZERO;
+    return operation == Operation.KEYED_TRANSFER && retention.compareTo(SHORT_RETENTION) <= 0
+        ? retention.plusSeconds(1)
+        : Duration.ZERO;
   }
 
   @Override
   public void awaitRest(Operation operation) throws InterruptedException {
-    Thread.sleep(delay(operation).toMillis());
+    Duration delay = delay(operation);
+    Thread.sleep(
+        delay.isZero() ? delay : delay.plusSeconds(1)); // Idle members wait so much longer.
   }
 
   @Override

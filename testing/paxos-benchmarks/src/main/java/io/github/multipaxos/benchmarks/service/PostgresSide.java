@@ -7,6 +7,7 @@ import io.github.multipaxos.testkit.process.PostgresProcess;
 import io.github.multipaxos.testkit.process.ReplicaProcess;
 import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -15,9 +16,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -26,6 +30,8 @@ final class PostgresSide implements Side {
 
   static final String NAME = "PostgreSQL";
 
+  private static final String JDBC = "JDBC";
+  private static final String PGBENCH = "pgbench";
   private static final String USER = "bank";
   private static final int STANDBYS = 2;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -38,7 +44,8 @@ final class PostgresSide implements Side {
           "shared_buffers=512MB",
           "checkpoint_timeout=1h",
           "max_wal_size=16GB",
-          "wal_keep_size=1GB",
+          "min_wal_size=2GB",
+          "wal_keep_size=32MB",
           "plan_cache_mode=force_generic_plan",
           "jit=off");
 
@@ -60,8 +67,7 @@ final class PostgresSide implements Side {
           "CREATE TABLE keys (key text COLLATE \"C\" PRIMARY KEY, used timestamptz NOT NULL,"
               + " ids bigint[] NOT NULL, balances bigint[] NOT NULL)",
           "CREATE TABLE marks AS SELECT 0 AS mark",
-          "VACUUM ANALYZE accounts",
-          "CHECKPOINT");
+          "VACUUM ANALYZE accounts");
 
   private final List<Cell> cells = new ArrayList<>();
 
@@ -70,14 +76,18 @@ final class PostgresSide implements Side {
 
   private final ReplicaProcess clients;
   private final String version;
+  private final Optional<Pgbench> pgbench;
+  private final Set<Operation> byPgbench = EnumSet.noneOf(Operation.class);
 
   /**
    * Starts the servers. Their directories are beside the site's, because their owner differs.
    *
    * @param loads what the turns measure in any case
    * @param most the largest number of connections that a load may have
+   * @param segments how many segments of its log each server gets to reuse
    */
-  PostgresSide(Site site, ProcessOptions options, Path programs, List<Cell> loads, int most)
+  PostgresSide(
+      Site site, ProcessOptions options, Path programs, List<Cell> loads, int most, int segments)
       throws IOException, InterruptedException, FailedRunException, SQLException {
     cells.addAll(loads);
     String password = UUID.randomUUID().toString();
@@ -89,7 +99,7 @@ final class PostgresSide implements Side {
       String[] settings =
           Stream.concat(
                   SETTINGS.stream(),
-                  Stream.of("max_connections=" + (most + 10), "cluster_name=" + name))
+                  Stream.of("max_connections=" + (2 * most + 10), "cluster_name=" + name))
               .map(it -> "--" + it)
               .toArray(String[]::new);
       PostgresProcess process =
@@ -106,11 +116,15 @@ final class PostgresSide implements Side {
       servers.add(site.own(() -> connection, Connection::close));
     }
     awaitStandbys(); // Without them, the first commit would wait forever.
-    try (Statement statement = servers.get(0).createStatement()) {
-      for (String sql : SCHEMA) {
-        statement.execute(sql);
-      }
+    for (String sql : SCHEMA) {
+      execute(servers.get(0), sql);
     }
+    leaveSegments(segments);
+    Path program = programs.resolve("initdb").toRealPath().resolveSibling("pgbench");
+    String primary = processes.get(0).url().substring("jdbc:".length());
+    pgbench =
+        Optional.of(new Pgbench(site, program, primary, USER, password))
+            .filter(it -> Files.isExecutable(program));
     version = servers.get(0).getMetaData().getDatabaseProductVersion();
     clients =
         site.start(
@@ -121,6 +135,47 @@ final class PostgresSide implements Side {
                 .add(site.directory()));
     clients.awaitReady();
     awaitReplay();
+  }
+
+  private static void execute(Connection server, String sql) throws SQLException {
+    try (Statement statement = server.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /** A server that has run for a while reuses the segments of its log, and creates none. */
+  private void leaveSegments(int count)
+      throws InterruptedException, FailedRunException, SQLException {
+    for (int i = 0; i < count; i++) {
+      execute(servers.get(0), "SELECT pg_switch_wal()");
+      awaitReplay();
+    }
+    for (Connection server : servers) {
+      execute(server, "CHECKPOINT");
+      awaitReplay();
+    }
+  }
+
+  /** Returns the programs that can send the requests. */
+  List<String> drivers() {
+    return pgbench.isPresent() ? List.of(JDBC, PGBENCH) : List.of(JDBC);
+  }
+
+  void use(String driver, Operation operation) {
+    var _ = driver.equals(PGBENCH) ? byPgbench.add(operation) : byPgbench.remove(operation);
+  }
+
+  @Override
+  public Optional<Turns.Result> runOutside(Cell cell, double settleSeconds, double seconds)
+      throws InterruptedException, FailedRunException {
+    return byPgbench.contains(cell.operation())
+        ? Optional.of(pgbench.orElseThrow().run(cell, settleSeconds, seconds))
+        : Optional.empty();
+  }
+
+  @Override
+  public long transfersOutside() {
+    return pgbench.map(Pgbench::transfers).orElse(0L);
   }
 
   /** Waits until both standbys count for commits. */

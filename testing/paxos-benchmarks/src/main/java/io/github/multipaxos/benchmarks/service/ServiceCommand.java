@@ -9,10 +9,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -74,9 +78,27 @@ public final class ServiceCommand implements Callable<Integer> {
       paramLabel = "COUNT",
       description =
           "The numbers of connections that PostgreSQL tries before the turns, until its rate has"
-              + " twice been below its best. The turns measure that best number, and the smallest W."
+              + " twice been below its best. It tries them with JDBC and with pgbench. The turns"
+              + " measure the faster driver with its best number, and with the smallest W."
               + " Default: ${DEFAULT-VALUE}.")
   private List<Integer> connections = List.of();
+
+  @Option(
+      names = "--segments",
+      paramLabel = "COUNT",
+      description =
+          "How many log segments of 16 MiB each server of PostgreSQL gets to reuse. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private int segments = 64;
+
+  @Option(
+      names = "--retention",
+      paramLabel = "TIME",
+      description =
+          "The seconds for which this library keeps a key. PostgreSQL keeps all. With a longer time"
+              + " than the run has, give each member 150 bytes of heap for each key, by --jvm."
+              + " Default: ${DEFAULT-VALUE}.")
+  private double retentionSeconds = BankProcess.RETENTION.toMillis() / 1e3;
 
   @Option(
       names = "--baseline",
@@ -164,10 +186,11 @@ public final class ServiceCommand implements Callable<Integer> {
         err.println(PostgresSide.NAME + " starting");
         sides.add(
             new PostgresSide(
-                site, options, programs.get(), sqlLoads(), Collections.max(connections)));
+                site, options, programs.get(), sqlLoads(), Collections.max(connections), segments));
       }
       err.println(PaxosSide.NAME + " starting");
-      PaxosSide own = new PaxosSide(site, options.jvm(), loads(), it -> true, Optional.empty());
+      PaxosSide own =
+          new PaxosSide(site, options.jvm(), loads(), retention(), it -> true, Optional.empty());
       sides.add(own);
       if (isHttp) {
         own.addHttp(site, options.jvm());
@@ -179,6 +202,7 @@ public final class ServiceCommand implements Callable<Integer> {
                 site,
                 options.jvm(),
                 loads(),
+                retention(),
                 it -> baselineLoads.isEmpty() || baselineLoads.contains(word(it)),
                 other));
       }
@@ -198,6 +222,13 @@ public final class ServiceCommand implements Callable<Integer> {
     options.require(
         seconds > 0 && seconds <= 3600,
         "--seconds must be more than 0 and at most 3600, was " + seconds);
+    options.requireRange("--segments", segments, 0, 128);
+    options.require(
+        retentionSeconds >= 0.001 && retentionSeconds <= 86_400,
+        "--retention must be 0.001 to 86400, was " + retentionSeconds);
+    options.require(
+        retention().equals(BankProcess.RETENTION) || (baseline == null && !isHttp),
+        "--baseline and --http always have the default of --retention; leave that out");
     options.requireRange("--repeat", repeats, 1, 1000);
     windows = windows.stream().distinct().toList();
     connections = connections.stream().distinct().toList();
@@ -210,6 +241,10 @@ public final class ServiceCommand implements Callable<Integer> {
     options.require(
         loads.containsAll(baselineLoads),
         "--baseline-only must be among " + loads + ", was " + baselineLoads);
+  }
+
+  private Duration retention() {
+    return Duration.ofMillis(Math.round(retentionSeconds * 1000));
   }
 
   private Stream<Operation> offered() {
@@ -250,31 +285,57 @@ public final class ServiceCommand implements Callable<Integer> {
     return new Cell(operation, PostgresSide.NAME, false, connections);
   }
 
-  /** Adds the best number of connections for each request to the turns. Returns its findings. */
+  /**
+   * Gives the turns the best driver and number of connections for each request. Returns its
+   * findings.
+   */
   private List<String> search(PostgresSide postgres, Turns turns, PrintWriter err)
       throws InterruptedException, FailedRunException {
     List<String> lines = new ArrayList<>();
     for (Operation operation : sqlOperations()) {
-      ConnectionSearch search =
-          ConnectionSearch.of(
-              connections,
-              it -> {
-                Cell cell = sqlLoad(operation, it);
-                // A new connection must first fill its caches.
-                double rate =
-                    turns
-                        .run(postgres, cell, 3 * settleSeconds, Math.min(seconds, SEARCH_SECONDS))
-                        .rate();
-                postgres.awaitRest(operation);
-                return rate;
-              });
-      postgres.add(sqlLoad(operation, search.best()));
-      String line =
-          PostgresSide.NAME + ", " + operation.title() + ", by connections: " + search.text();
-      err.println(line);
-      lines.add(line);
+      Map<String, ConnectionSearch> byDriver = new LinkedHashMap<>();
+      for (String driver : postgres.drivers()) {
+        postgres.use(driver, operation);
+        byDriver.put(driver, search(postgres, operation, turns));
+        err.println(PostgresSide.NAME + " has tried " + driver + " for a " + operation.title());
+      }
+      String best =
+          Collections.max(
+                  byDriver.entrySet(), Comparator.comparingDouble(it -> it.getValue().rate()))
+              .getKey();
+      postgres.use(best, operation);
+      byDriver.forEach(
+          (driver, search) -> {
+            if (driver.equals(best)) {
+              postgres.add(sqlLoad(operation, search.best()));
+            }
+            lines.add(
+                "%s with %s%s, %s, by connections: %s"
+                    .formatted(
+                        PostgresSide.NAME,
+                        driver,
+                        driver.equals(best) ? " (takes the turns)" : "",
+                        operation.title(),
+                        search.text()));
+          });
     }
     return lines;
+  }
+
+  private ConnectionSearch search(PostgresSide postgres, Operation operation, Turns turns)
+      throws InterruptedException, FailedRunException {
+    return ConnectionSearch.of(
+        connections,
+        it -> {
+          Cell cell = sqlLoad(operation, it);
+          // A new connection must first fill its caches.
+          double rate =
+              turns
+                  .run(postgres, cell, 3 * settleSeconds, Math.min(seconds, SEARCH_SECONDS))
+                  .rate();
+          postgres.awaitRest(operation);
+          return rate;
+        });
   }
 
   private Optional<Baseline> baseline() {

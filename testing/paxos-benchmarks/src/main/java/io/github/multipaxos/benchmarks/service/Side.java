@@ -4,6 +4,7 @@ import io.github.multipaxos.testkit.process.FailedRunException;
 import io.github.multipaxos.testkit.process.ReplicaProcess;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The running processes of one implementation of the bank. Their {@code Site} ends them. */
 interface Side {
@@ -29,6 +30,17 @@ interface Side {
 
   /** Returns the process in which the load of a cell runs. */
   ReplicaProcess caller(Cell cell) throws InterruptedException, FailedRunException;
+
+  /** Measures a cell with another program than its {@link #caller}, if the side has chosen one. */
+  default Optional<Turns.Result> runOutside(Cell cell, double settleSeconds, double seconds)
+      throws InterruptedException, FailedRunException {
+    return Optional.empty();
+  }
+
+  /** Returns how many transfers that program has committed. */
+  default long transfersOutside() {
+    return 0;
+  }
 
   /** Returns how long a load must run before it also causes the work that this side defers. */
   Duration delay(Operation operation);

@@ -50,6 +50,14 @@ final class SqlProcess {
     this.url = url;
   }
 
+  static String statementOf(Operation operation) {
+    return switch (operation) {
+      case TRANSFER -> TRANSFER;
+      case KEYED_TRANSFER -> KEYED_TRANSFER;
+      case READ, LEASE_READ -> READ;
+    };
+  }
+
   /** Opens connections only when a load needs them, because idle ones also cost the server. */
   private synchronized void connect(int needed) throws SQLException {
     for (; connections < needed; connections++) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -133,6 +134,10 @@ final class Turns {
   /** Measures one cell once. */
   Result run(Side side, Cell cell, double settleSeconds, double seconds)
       throws InterruptedException, FailedRunException {
+    Optional<Result> outside = side.runOutside(cell, settleSeconds, seconds);
+    if (outside.isPresent()) {
+      return outside.get();
+    }
     ReplicaProcess caller = drive(side, cell);
     pause(settleSeconds);
     CpuTimes cpu = new CpuTimes(side.pids());
@@ -176,7 +181,7 @@ final class Turns {
 
   /** Checks each copy of a side against its callers' counts. Returns a line for the report. */
   static String checkSums(Side side) throws InterruptedException, FailedRunException {
-    long acknowledged = 0;
+    long acknowledged = side.transfersOutside();
     long unknown = 0;
     for (ReplicaProcess process : side.processes()) {
       Line count = process.call(Line.of("count"), "count");

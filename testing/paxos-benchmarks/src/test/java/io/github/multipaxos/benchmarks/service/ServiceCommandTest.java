@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServiceCommandTest {
 
   private static final String BRIEFLY =
-      "--warmup=0.01 --settle=0 --seconds=0.3 --repeat=1 --window=4 --connections=2,4";
+      "--warmup=0.01 --settle=0 --seconds=0.3 --repeat=1 --window=4 --connections=2,4 --segments=2";
   private static final String RATE = " \\| +[0-9]+ \\| +[1-9][0-9,]* \\|.*";
 
   private final StringWriter out = new StringWriter();
@@ -69,6 +69,8 @@ class ServiceCommandTest {
     "--http --window=4 --requests=lease, --requests must be among",
     "--baseline-only=read:16, --baseline-only needs --baseline",
     "--baseline=. --baseline-only=read:17, --baseline-only must be among [transfer:16",
+    "--retention=0, --retention must be 0.001",
+    "--baseline=. --retention=60, always have the default of --retention",
     "--warmup=-1, --warmup must be 0 to 600",
     "--repeat=0, --repeat must be 1 to 1000",
     "--baseline=src/main/resources, is no file; name the benchmarks.jar"
@@ -116,7 +118,10 @@ class ServiceCommandTest {
         .containsPattern("all 3 copies of paxos are right after [1-9][0-9,]* transfers; 0 more")
         .containsPattern(
             "all 3 copies of PostgreSQL are right after [1-9][0-9,]* transfers; 0 more");
-    assertThat(out.toString()).containsPattern("point read, by connections: 2: .*; 4: ");
+    assertThat(out.toString())
+        .containsPattern("with JDBC.*, point read, by connections: 2: .*; 4: ")
+        .containsPattern(
+            "with pgbench.*, transfer with a key, by connections: 2: [1-9].*; 4: [1-9]");
     int cells = rows("[A-Za-z]+, [a-z ]+" + RATE).size();
     assertThat(err.toString()).contains("[" + cells + "/" + cells);
     assertThat(directory).isEmptyDirectory();
