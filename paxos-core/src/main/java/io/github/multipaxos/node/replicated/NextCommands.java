@@ -40,7 +40,8 @@ final class NextCommands<C> {
   /**
    * Begins a run.
    *
-   * @param isWhole whether all its commands will be applied. The codec must not get any other
+   * @param isWhole whether all its commands will be applied, except for retries of skipped ones.
+   *     The codec must not get any other
    */
   void begin(boolean isWhole) {
     mayDecodeAhead = isWhole;
@@ -69,7 +70,7 @@ final class NextCommands<C> {
     try {
       for (int index = first; index < Math.min(run.size(), first + MAX_COMMANDS); index++) {
         ByteBuffer bytes = run.payload(index);
-        if (bytes.remaining() > MAX_BYTES) {
+        if (bytes.remaining() > MAX_BYTES || guards.bad().isRetryOfSkipped(run, index)) {
           break;
         }
         guards.beginDecoding(index, first);

@@ -356,7 +356,7 @@ public final class ReplicatedState<C, R> {
       }
       mayRefuse = guards.mayRefuse(at.slot(), isApplied);
       areAllNew = applied.addIfNewest(run);
-      commands.begin(areAllNew && !mayRefuse);
+      commands.begin(areAllNew && at.slot() != guards.bad().nextNamedSlot());
       applyFrom(run, 0);
     }
 

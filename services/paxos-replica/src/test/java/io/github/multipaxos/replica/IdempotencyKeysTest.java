@@ -357,10 +357,10 @@ class IdempotencyKeysTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"14, 0", "15, 2976"})
+  @CsvSource({"14, 0", "15, 808"})
   void aSlotOfManyCommandsAndOneTickRemovesABoundedNumberOfKeys(int level, int left) {
     useLevel(level);
-    IntStream.range(0, 4000).forEach(it -> send("k" + it, new Clear()));
+    IntStream.range(0, 9000).forEach(it -> send("k" + it, new Clear()));
     var sessions =
         new OwningSessions<>(
             served, Codec.of(it -> new byte[0], it -> ""), SessionLimits.defaults());

@@ -161,11 +161,14 @@ public final class BadCommands<C> {
         && setting.namesPlainly(decree, new SlotCursor<C>(slot, history));
   }
 
+  public boolean isRetryOfSkipped(CommandRun run, int index) {
+    return skips.lastSlot() > 0 && skips.containsRetryKey(retryKey(run, index));
+  }
+
   /** Passes the next command if it is a retry of a skipped one, or is to be skipped. */
   public boolean refuses(CommandRun run, int index, long slot) {
     boolean isRefused =
-        skips.containsRetryKey(retryKey(run, index))
-            || (slot == setting.nextSlot() && skip(run, index));
+        isRetryOfSkipped(run, index) || (slot == setting.nextSlot() && skip(run, index));
     if (isRefused) {
       cursor.pass();
     }

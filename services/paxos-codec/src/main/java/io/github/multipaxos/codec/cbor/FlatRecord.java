@@ -36,8 +36,6 @@ final class FlatRecord {
     }
   }
 
-  private static final Unusual UNUSUAL = new Unusual();
-
   private static final Map<String, MethodHandle> STEPS =
       Arrays.stream(Steps.class.getDeclaredMethods())
           .filter(it -> Modifier.isStatic(it.getModifiers()) && !it.isSynthetic())
@@ -165,7 +163,7 @@ final class FlatRecord {
 
     private static void require(boolean isUsual) {
       if (!isUsual) {
-        throw UNUSUAL;
+        throw new Unusual();
       }
     }
 

@@ -98,7 +98,8 @@ public final class ProcessHeap {
                 + tables.names()
                 + ". To make room, "
                 + tables.remedy()
-                + ", or raise -Xmx or set tables.store=disk on one member after the other"
+                + ", or raise -Xmx or move tables in the heap to tables.store=disk on one member after"
+                + " the other"
                 + " (docs/use/tables-on-disk.md)"));
   }
 }

@@ -7,6 +7,9 @@ import java.util.Optional;
 /** Tells the node how large the tables of one group are, and whether they are full. */
 public final class TableGauge implements Capacity.Gauge {
 
+  /** Tables on disk that take less of the heap go on when other groups have filled it. */
+  private static final long BLAMELESS_BYTES = 1 << 20;
+
   private final Store<?> store;
   private final HeapRoom room;
   private final ProcessHeap heap;
@@ -26,9 +29,12 @@ public final class TableGauge implements Capacity.Gauge {
   @Override
   public long reachedHeapLimit(long ownLimit) {
     store.checkIntact(); // The session catches all while it encodes a result.
-    return store.backing().isOnDisk()
-        ? room.reachedLimit(store.residentSize().heapBytes(), 0, ownLimit == 0 ? 0 : Long.MAX_VALUE)
-        : room.reachedLimit(bytes(), store.padding(), ownLimit);
+    if (!store.backing().isOnDisk()) {
+      return room.reachedLimit(bytes(), store.padding(), ownLimit);
+    }
+    long resident = store.residentSize().heapBytes();
+    long limit = room.reachedLimit(resident, 0, ownLimit);
+    return resident < BLAMELESS_BYTES ? 0 : limit;
   }
 
   @Override

@@ -169,7 +169,7 @@ public final class TableWarnings {
                   + " Unless a backlog is draining, look for handlers that"
                   + " schedule each other without a pause, or that add to full tables"));
     }
-    if (!store.backing().isOnDisk() && !own.isEmpty()) {
+    if (sizesInHeap().stream().anyMatch(it -> it.rows() > 0 || !store.backing().isOnDisk())) {
       heap.warning().ifPresent(all::add);
     }
     return all;

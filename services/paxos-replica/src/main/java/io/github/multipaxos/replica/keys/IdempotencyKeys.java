@@ -90,6 +90,7 @@ public final class IdempotencyKeys {
   }
 
   private Lookup hash(Keyed request) {
+    sha.reset(); // The replica goes on after an error in expect().
     byte[] text = request.key().getBytes(StandardCharsets.UTF_8);
     byte[] key = sha.digest(text);
     sha.update(text); // Its stored hash would let a reader of the tables confirm a guessed command.

@@ -151,7 +151,7 @@ public final class HeapTree implements Tree {
   }
 
   private static int placeOf(Object key) {
-    return key.hashCode() * 0x9E37_79B9 >>> (Integer.SIZE - EXPECTED_BITS);
+    return (key.hashCode() * 0x9E37_79B9) >>> (Integer.SIZE - EXPECTED_BITS);
   }
 
   @Override

@@ -53,7 +53,7 @@ final class KeyIndex {
 
   /** Returns where the search for a hash or a word begins. */
   private static int homeOf(long hash, long[] shard) {
-    return (int) ((hash >>> Integer.SIZE) * shard.length >>> Integer.SIZE);
+    return (int) (((hash >>> Integer.SIZE) * shard.length) >>> Integer.SIZE);
   }
 
   private static int after(int place, long[] shard) {

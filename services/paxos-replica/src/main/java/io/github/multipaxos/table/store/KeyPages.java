@@ -221,7 +221,8 @@ final class KeyPages {
 
   /** The rows of large replies sort like their pages, so those of removed pages come first. */
   private long endOfLeftReplies() {
-    return first() instanceof Long page ? ownRowOf(page * PAGE_KEYS) : 0;
+    Long page = first();
+    return page == null ? 0 : ownRowOf(page * PAGE_KEYS);
   }
 
   void removeLeftReplies(int maxRows, long maxBytes) {

@@ -47,7 +47,12 @@ public final class KeyRows {
   public static final long REPLY_BYTES_AT_A_TIME = 1 << 20;
 
   /** So many pages are removed at a time, so that the replica never stalls. */
-  private static final int PAGES_AT_A_TIME = 32;
+  private static final int PAGES_AT_A_TIME = 256;
+
+  /** A page counts as so many if its keys have rows, which take far longer to remove. */
+  private static final int WEIGHT_OF_ROWS = 8;
+
+  private static final int REPLIES_AT_A_TIME = 1024;
 
   /** A new page of logged keys removes so many, so that a steady load needs no ticks. */
   private static final int PAGES_PER_NEW_PAGE = 2;
@@ -205,25 +210,32 @@ public final class KeyRows {
   }
 
   private void expire(long nowMillis, int maxPages) {
-    // Below level 15 each request gets here, so the pages of a second fall due a millisecond apart.
-    int spreadMillis = maxPages == 0 || store.isLossless() ? 0 : SECOND_MILLIS;
-    for (int left = maxPages;
-        left > 0
-            && pages.first() instanceof Long page
-            && millisOf(page) + Math.min(page & ((1 << PAGE_BITS) - 1), spreadMillis) <= nowMillis;
-        left--) {
-      remove(page);
+    for (int left = maxPages; left > 0; ) {
+      Long page = pages.first();
+      if (page == null || dueMillisOf(page) > nowMillis) {
+        break;
+      }
+      left -= remove(page) ? WEIGHT_OF_ROWS : 1;
     }
-    pages.removeLeftReplies(PAGES_AT_A_TIME * PAGE_KEYS, REPLY_BYTES_AT_A_TIME);
+    pages.removeLeftReplies(REPLIES_AT_A_TIME, REPLY_BYTES_AT_A_TIME);
   }
 
-  private void remove(long page) {
+  /** Below level 15 each request removes pages, so those of a second are a millisecond apart. */
+  private long dueMillisOf(long page) {
+    long number = page & ((1 << PAGE_BITS) - 1);
+    return millisOf(page) + (store.isLossless() ? 0 : Math.min(number, SECOND_MILLIS));
+  }
+
+  /** Returns whether the page had a key that is not logged. */
+  private boolean remove(long page) {
     byte[] entries = pages.entriesOf(page);
     for (int at = 0; at < entries.length; at = endOfEntry(entries, at)) {
       index.prefetch(ByteBuffer.wrap(entries).getLong(at));
     }
+    boolean hadRows = false;
     store.begin(/* mayWrite= */ true);
     for (int at = 0; at < entries.length; at = endOfEntry(entries, at)) {
+      hadRows |= !isLogged(entries, at);
       if (isLogged(entries, at)) {
         count(page, entries, at, -1);
       } else if (used.get(keyOf(entries, at)) instanceof byte[] row
@@ -233,16 +245,17 @@ public final class KeyRows {
     }
     pages.remove(page);
     store.commit();
+    return hadRows;
   }
 
-  /**
-   * Returns when all pages of the first second are due, so that an idle cluster needs few ticks.
-   */
+  /** Returns when a tick must remove keys. It is late, so that new keys can do that instead. */
   public long nextDeadlineMillis() {
-    if (pages.firstWithLeftReplies() instanceof Long page) {
-      return millisOf(page);
+    Long removed = pages.firstWithLeftReplies();
+    if (removed != null) {
+      return millisOf(removed);
     }
-    return pages.first() instanceof Long page ? millisOf(page) + SECOND_MILLIS : Timers.NONE;
+    Long page = pages.first();
+    return page == null ? Timers.NONE : millisOf(page) + SECOND_MILLIS;
   }
 
   /** Drops all replies, in constant time. */

@@ -99,6 +99,10 @@ class FullProcessTest {
     }
 
     assertThat(keys * 16L).isBetween(MIB, 3 * MIB);
+    assertThat(running.getLast().all()).asString().contains("LARGE_STATE");
+    Store<State> withoutKeys = new Store<>(Store.<State>schemaOf(State.class));
+    Stores.place(withoutKeys, new ModelTrees());
+    assertThat(run(withoutKeys).reachedHeapLimit(Long.MAX_VALUE)).isZero();
   }
 
   @Test

@@ -214,15 +214,15 @@ class KeyRowsTest {
 
   @Test
   void newKeysRemoveTwiceAsManyAndATickABoundedNumber() {
-    addMany(0, 3200, 999);
+    addMany(0, 9600, 999);
     keys.expire(999);
-    assertThat(count()).isEqualTo(3200);
+    assertThat(count()).isEqualTo(9600);
 
     now = 1000;
-    addMany(3200, 3520, 9000);
-    assertThat(count()).isEqualTo(3200 + 320 - 640);
+    addMany(9600, 9920, 9000);
+    assertThat(count()).isEqualTo(9600 + 320 - 640);
     keys.expire(now);
-    assertThat(count()).isEqualTo(3200 + 320 - 640 - 1024);
+    assertThat(count()).isEqualTo(9600 + 320 - 640 - 8192);
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
@@ -24,6 +25,8 @@ final class Pgbench {
       """
           .formatted(ServiceBank.ACCOUNTS);
 
+  private static final double MIN_SETTLE_SECONDS = 0.5;
+  private static final int ATTEMPTS = 8;
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final Site site;
@@ -32,6 +35,7 @@ final class Pgbench {
   private final String user;
   private final String password;
   private long transfers;
+  private double loginSeconds = 0.01;
 
   Pgbench(Site site, Path program, String server, String user, String password) {
     this.site = site;
@@ -56,10 +60,26 @@ final class Pgbench {
     return VARIABLES + sql + ";\n";
   }
 
-  /** Runs a load for whole seconds, and measures what follows the time in which it settles. */
+  /**
+   * Measures a load. Each run has new connections, which first fill their caches. The time of
+   * pgbench includes their logins, so a run that those have cut short is repeated.
+   */
   Turns.Result run(Cell cell, double settleSeconds, double seconds)
       throws InterruptedException, FailedRunException {
-    long total = (long) Math.ceil(settleSeconds + seconds);
+    double settle = Math.max(settleSeconds, MIN_SETTLE_SECONDS);
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      long total = (long) Math.ceil(cell.window() * loginSeconds + settle + seconds);
+      Optional<Turns.Result> result = run(cell, total, settle, seconds);
+      if (result.isPresent()) {
+        return result.get();
+      }
+      loginSeconds *= 2;
+    }
+    throw new FailedRunException("pgbench connects too slowly; run nothing else on this machine");
+  }
+
+  private Optional<Turns.Result> run(Cell cell, long total, double settleSeconds, double seconds)
+      throws InterruptedException, FailedRunException {
     int threads = Math.min(cell.window(), Runtime.getRuntime().availableProcessors());
     try (Site run = site.nested()) {
       Files.writeString(run.directory().resolve("script"), scriptOf(cell.operation()));
@@ -82,14 +102,15 @@ final class Pgbench {
       if (!child.process().waitFor(PATIENCE.plusSeconds(total)) || child.awaitExit() != 0) {
         throw new FailedRunException("pgbench failed: " + String.join(" / ", child.lastErrors(3)));
       }
-      return read(run.directory(), cell.operation(), settleSeconds);
+      return read(run.directory(), cell.operation(), settleSeconds, seconds);
     } catch (IOException e) {
       throw new FailedRunException("pgbench failed: " + e.getMessage());
     }
   }
 
   /** A line of a log has a transaction's latency, and then its end, both in microseconds. */
-  private Turns.Result read(Path directory, Operation operation, double settleSeconds)
+  private Optional<Turns.Result> read(
+      Path directory, Operation operation, double settleSeconds, double seconds)
       throws IOException {
     Histogram latencies = new Histogram(3);
     LongSummaryStatistics ends = new LongSummaryStatistics();
@@ -99,6 +120,9 @@ final class Pgbench {
         try (Stream<String> lines = Files.lines(log)) {
           for (String line : (Iterable<String>) lines::iterator) {
             String[] words = line.split(" ", -1);
+            if (words[2].equals("failed")) {
+              continue;
+            }
             long end = Long.parseLong(words[4]) * 1_000_000 + Long.parseLong(words[5]);
             settled = Math.min(settled, end + Math.round(settleSeconds * 1e6));
             transfers += operation.isRead() ? 0 : 1;
@@ -110,10 +134,10 @@ final class Pgbench {
         }
       }
     }
-    return new Turns.Result(
-        ends.getCount() * 1e6 / Math.max(1, ends.getMax() - ends.getMin()),
-        latencies.getValueAtPercentile(99) / 1e3,
-        Double.NaN,
-        0);
+    double measured = ends.getCount() == 0 ? 0 : (ends.getMax() - ends.getMin()) / 1e6;
+    double p99Millis = latencies.getValueAtPercentile(99) / 1e3;
+    return measured < 0.9 * seconds
+        ? Optional.empty()
+        : Optional.of(new Turns.Result(ends.getCount() / measured, p99Millis, Double.NaN, 0));
   }
 }

@@ -36,7 +36,7 @@ final class PostgresSide implements Side {
   private static final int STANDBYS = 2;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** A commit waits for the disks of two servers. No checkpoint falls into a usual run. */
+  /** A commit waits for the disks of two servers. No checkpoint falls into a measurement. */
   private static final List<String> SETTINGS =
       List.of(
           "synchronous_standby_names=ANY 1 (standby1, standby2)",
@@ -69,6 +69,10 @@ final class PostgresSide implements Side {
           "CREATE TABLE marks AS SELECT 0 AS mark",
           "VACUUM ANALYZE accounts");
 
+  private static final String USED_SEGMENTS =
+      "SELECT floor((pg_current_wal_lsn() - redo_lsn) / 16777216) FROM pg_control_checkpoint()";
+
+  private final int segments;
   private final List<Cell> cells = new ArrayList<>();
 
   /** One connection to each server. The first is that to the primary. */
@@ -89,6 +93,7 @@ final class PostgresSide implements Side {
   PostgresSide(
       Site site, ProcessOptions options, Path programs, List<Cell> loads, int most, int segments)
       throws IOException, InterruptedException, FailedRunException, SQLException {
+    this.segments = segments;
     cells.addAll(loads);
     String password = UUID.randomUUID().toString();
     String login = "?user=" + USER + "&password=" + password;
@@ -150,8 +155,16 @@ final class PostgresSide implements Side {
       execute(servers.get(0), "SELECT pg_switch_wal()");
       awaitReplay();
     }
+    recycleSegments();
+  }
+
+  private void recycleSegments() throws InterruptedException, FailedRunException {
     for (Connection server : servers) {
-      execute(server, "CHECKPOINT");
+      try {
+        execute(server, "CHECKPOINT");
+      } catch (SQLException e) {
+        throw new FailedRunException("PostgreSQL failed: " + e.getMessage());
+      }
       awaitReplay();
     }
   }
@@ -283,6 +296,9 @@ final class PostgresSide implements Side {
   @Override
   public void awaitRest(Operation operation) throws InterruptedException, FailedRunException {
     awaitReplay();
+    if (row(servers.get(0), USED_SEGMENTS).get(0) > segments / 4) {
+      recycleSegments();
+    }
   }
 
   @Override
