@@ -4,7 +4,8 @@
  *
  * <p>The rules that this package cites are in {@code docs/internals/bounds.md}, {@code
  * docs/internals/comparing-states.md}, {@code docs/internals/names.md}, {@code
- * docs/internals/protocol.md} and {@code docs/internals/releases.md}.
+ * docs/internals/protocol.md}, {@code docs/internals/releases.md} and {@code
+ * docs/internals/tables.md}.
  */
 @NullMarked
 package io.github.multipaxos.node.replicated;

@@ -18,6 +18,9 @@ final class Remedies {
 
   private static final Pattern ROW = Pattern.compile("fails for the row '(.*?)'");
 
+  /** Chance alone could leave a warning unread until the run has given up waiting. */
+  private static final int LATEST_SECONDS = 200;
+
   private final Cluster cluster;
   private final Callers callers;
   private final RandomSource random;
@@ -50,7 +53,7 @@ final class Remedies {
   }
 
   private void on(String code, double chance, Consumer<String> remedy) {
-    if (random.chance(chance)) {
+    if (random.chance(chance) || cluster.nanos() / Cluster.SECOND % LATEST_SECONDS == 0) {
       cluster
           .warnings(code)
           .findFirst()
