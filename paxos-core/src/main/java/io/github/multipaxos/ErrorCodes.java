@@ -177,8 +177,9 @@ public final class ErrorCodes {
 
   /**
    * The command has run, but its result is not available: the result is too large to send, this
-   * node caught up from a snapshot, or the session no longer caches the result. Do not retry. Read
-   * the state, because the lost result may have been a refusal.
+   * node caught up from a snapshot, the session no longer caches the result, or the result of an
+   * idempotency key was too large to keep or has been erased. Do not retry. Read the state, because
+   * the lost result may have been a refusal.
    */
   public static final String RESULT_LOST = "RESULT_LOST";
 

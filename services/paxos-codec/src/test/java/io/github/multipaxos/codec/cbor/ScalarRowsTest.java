@@ -12,14 +12,14 @@ class ScalarRowsTest {
     byte[] bytes = out.finish();
 
     assertThat(ScalarRows.encode(value.getClass(), value))
-        .isEqualTo(value.toString().contains("€") ? null : bytes);
+        .isEqualTo(value.toString().contains("€") || value.toString().length() > 64 ? null : bytes);
     assertThat(ScalarRows.decode(value.getClass(), bytes)).isEqualTo(value);
   }
 
   @Test
   void haveTheBytesOfTheCodecAtEveryWidth() {
     for (long edge :
-        new long[] {0, 23, 0xFF, 0xFFFF, Integer.MAX_VALUE, 0xFFFF_FFFFL, Long.MAX_VALUE}) {
+        new long[] {0, 23, 64, 0xFF, 0xFFFF, Integer.MAX_VALUE, 0xFFFF_FFFFL, Long.MAX_VALUE}) {
       for (long number : new long[] {edge, edge + 1, ~edge, ~edge - 1}) {
         assertLikeTheCodec(number);
         assertLikeTheCodec((int) number);

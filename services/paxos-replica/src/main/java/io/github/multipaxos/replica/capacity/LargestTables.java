@@ -69,7 +69,8 @@ record LargestTables(List<Size> sizes) {
 
   String remedy() {
     return switch (sizes.isEmpty() ? "" : sizes.get(0).place()) {
-      case KEYS -> "shorten the retention of idempotency keys, which take the most room";
+      case KEYS ->
+          "shorten the retention of idempotency keys, which take the most room until they expire";
       case ENDS -> "repair onSessionEnd(), whose failed calls take the most room";
       case MIGRATIONS -> "let the migrations finish, whose progress takes the most room";
       default -> "remove rows";

@@ -5,6 +5,7 @@ import io.github.multipaxos.benchmarks.replicate.Baseline;
 import io.github.multipaxos.testkit.process.FailedRunException;
 import io.github.multipaxos.testkit.process.PostgresProcess;
 import io.github.multipaxos.testkit.process.Site;
+import io.github.multipaxos.text.parse.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -87,18 +88,17 @@ public final class ServiceCommand implements Callable<Integer> {
       names = "--segments",
       paramLabel = "COUNT",
       description =
-          "How many log segments of 16 MiB each server of PostgreSQL gets to reuse. Default:"
+          "How many log segments of 16 MiB each server of PostgreSQL gets to reuse, up to 128. Default:"
               + " ${DEFAULT-VALUE}.")
   private int segments = 64;
 
   @Option(
       names = "--retention",
-      paramLabel = "TIME",
+      paramLabel = "DURATION",
       description =
-          "The seconds for which this library keeps a key. PostgreSQL keeps all. With a longer time"
-              + " than the run has, give each member 150 bytes of heap for each key, by --jvm."
-              + " Default: ${DEFAULT-VALUE}.")
-  private double retentionSeconds = BankProcess.RETENTION.toMillis() / 1e3;
+          "How long this library keeps a key, such as 1h. PostgreSQL keeps all. If that is longer"
+              + " than the run, raise the heap with --jvm. Default: 200ms.")
+  private @Nullable String retention;
 
   @Option(
       names = "--baseline",
@@ -224,9 +224,6 @@ public final class ServiceCommand implements Callable<Integer> {
         "--seconds must be more than 0 and at most 3600, was " + seconds);
     options.requireRange("--segments", segments, 0, 128);
     options.require(
-        retentionSeconds >= 0.001 && retentionSeconds <= 86_400,
-        "--retention must be 0.001 to 86400, was " + retentionSeconds);
-    options.require(
         retention().equals(BankProcess.RETENTION) || (baseline == null && !isHttp),
         "--baseline and --http always have the default of --retention; leave that out");
     options.requireRange("--repeat", repeats, 1, 1000);
@@ -244,7 +241,16 @@ public final class ServiceCommand implements Callable<Integer> {
   }
 
   private Duration retention() {
-    return Duration.ofMillis(Math.round(retentionSeconds * 1000));
+    Duration given;
+    try {
+      given = retention == null ? BankProcess.RETENTION : Values.duration(retention);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), "--retention: " + e.getMessage(), e);
+    }
+    options.require(
+        given.toMillis() >= 1 && given.compareTo(Duration.ofDays(30)) <= 0,
+        "--retention must be 1ms to 30d, was " + retention);
+    return given;
   }
 
   private Stream<Operation> offered() {

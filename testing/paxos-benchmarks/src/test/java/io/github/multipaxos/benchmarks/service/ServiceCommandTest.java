@@ -69,8 +69,9 @@ class ServiceCommandTest {
     "--http --window=4 --requests=lease, --requests must be among",
     "--baseline-only=read:16, --baseline-only needs --baseline",
     "--baseline=. --baseline-only=read:17, --baseline-only must be among [transfer:16",
-    "--retention=0, --retention must be 0.001",
-    "--baseline=. --retention=60, always have the default of --retention",
+    "--retention=31d, --retention must be 1ms to 30d",
+    "--retention=soon, --retention: ",
+    "--baseline=. --retention=1m, always have the default of --retention",
     "--warmup=-1, --warmup must be 0 to 600",
     "--repeat=0, --repeat must be 1 to 1000",
     "--baseline=src/main/resources, is no file; name the benchmarks.jar"
