@@ -71,6 +71,24 @@ class TimerHoldTest {
   }
 
   @Test
+  void turnsThatTakeNearlyATickGetMoreThanEverySecondOne() {
+    startJob(Then.FIXED_DELAY, 47_000);
+    var _ = turns.nextDeadlineMillis();
+    int fired = 0;
+
+    for (long millis = 50; millis <= 3000; millis += 50) {
+      nanos = millis * 1_000_000;
+      TimerTurn turn = turns.next().orElse(null);
+      if (turn != null && turn.timers() > 0) {
+        applyAt(millis, turn);
+        fired++;
+      }
+    }
+
+    assertThat(fired).isEqualTo(40);
+  }
+
+  @Test
   void holdsACheapJobOnlyIfACommandHasTakenItsTurn() {
     startJob(Then.NOW, 10);
     var withRepeats = new TimerTurn(1, 100, false);

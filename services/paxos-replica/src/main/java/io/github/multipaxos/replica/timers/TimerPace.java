@@ -81,6 +81,9 @@ final class TimerPace {
   private volatile long trialNanos;
   private volatile long commandNanos;
 
+  /** By how much the rest before the last turn was longer than the reads need. */
+  private volatile long spareNanos;
+
   /** From when on the time of commands has yet to be added to {@link #commandNanos}. */
   private volatile long uncountedNanos;
 
@@ -134,7 +137,9 @@ final class TimerPace {
 
   void afterTurn(Work work, long firstMillis, long millis, long nowNanos) {
     long lateMillis = millis - Math.max(firstMillis, millis - HOLD_MILLIS);
-    turnNanos = lengthAfter(nowNanos - work.nanos - endNanos - trialNanos, lateMillis);
+    long distanceNanos = nowNanos - work.nanos - endNanos - trialNanos;
+    turnNanos = lengthAfter(distanceNanos, lateMillis);
+    spareNanos = Math.clamp(distanceNanos - costNanos / 8, 0, TURN_NANOS);
     gapMillis = Math.min(work.nextMillis - millis, HOLD_MILLIS);
     long renewedNanos = work.nanosOf(Math.max(0, work.renewed() - work.repeated));
     if (wantsHold && renewedNanos * PARTS > Math.max(0, gapMillis) * MILLISECOND) {
@@ -247,10 +252,13 @@ final class TimerPace {
     return costNanos > 0 && nowNanos - endNanos - trialNanos < longestRestNanos();
   }
 
-  /** Without busy commands, the short rest is for the reads. */
+  /**
+   * Without busy commands, the short rest is for the reads. The last one may have paid for it, or
+   * turns that take nearly a tick would each miss the next one.
+   */
   boolean isResting(long nowNanos) {
     long used = (isInCommands ? Math.max(0, nowNanos - uncountedNanos) : 0) + commandNanos;
-    long rest = Math.min(Math.max(costNanos / 8, claimOf(used)), longestRestNanos());
+    long rest = Math.min(Math.max(costNanos / 8 - spareNanos, claimOf(used)), longestRestNanos());
     return costNanos > 0 && nowNanos - endNanos - trialNanos < rest;
   }
 }
