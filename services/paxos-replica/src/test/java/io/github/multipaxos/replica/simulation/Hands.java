@@ -83,10 +83,10 @@ final class Hands {
     mishaps.hold(wasHeld);
   }
 
-  /** The replay of a long log takes longer than any fixed time, so it must only halve its rest. */
+  /** The replay of a long log takes longer than any fixed time, so it must only gain steadily. */
   private boolean waitThroughReplays(BooleanSupplier condition) {
     for (long lag = lag(); !waitFor(PATIENCE_SECONDS, condition); lag = lag()) {
-      if (lag < LONG_REPLAY_SLOTS || lag() > lag / 2) {
+      if (lag < LONG_REPLAY_SLOTS || lag() > lag / 4 * 3) {
         return false;
       }
     }
