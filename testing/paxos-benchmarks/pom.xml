@@ -188,7 +188,8 @@
         <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
         <!-- 1.4.1 names a parent that Maven Central does not have. -->
         <jraft.version>1.4.1</jraft.version>
-        <ratis.version>3.3.1</ratis.version>
+        <!-- 3.3.1 lacks ratis-metrics-default. -->
+        <ratis.version>3.3.0</ratis.version>
         <snappy.version>1.1.10.13</snappy.version>
         <zookeeper.version>3.10.0</zookeeper.version>
       </properties>
