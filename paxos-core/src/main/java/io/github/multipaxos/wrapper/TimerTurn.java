@@ -59,11 +59,11 @@ public record TimerTurn(
 
   /**
    * Returns the repeats that are left of the trial in a slot. Each slot in between may have fired
-   * one step of each job.
+   * two steps of each job: one that was late, and one that this has scheduled for the present time.
    */
   public int repeatsIn(long slot) {
     long between = triedSlot == 0 ? 0 : Math.clamp(slot - triedSlot - 1, 0, repeats);
-    return (int) Math.max(0, repeats - between * timers);
+    return (int) Math.max(0, repeats - 2 * between * timers);
   }
 
   public boolean isPlain() {

@@ -9,16 +9,16 @@ class TimerTurnTest {
 
   @ParameterizedTest
   @CsvSource({
-    "100, 101, 10",
-    "100, 102, 7",
-    "100, 104, 1",
+    "100, 101, 20",
+    "100, 102, 14",
+    "100, 104, 2",
     "100, 105, 0",
     "100, 9223372036854775807, 0",
-    "100, 50, 10",
-    "0, 500, 10"
+    "100, 50, 20",
+    "0, 500, 20"
   })
-  void losesARepeatOfEachJobForEachSlotSinceItsTrial(long triedSlot, long slot, int left) {
-    var ofThreeJobs = new TimerTurn(3, 10, false, TimerTurn.UNBOUNDED, triedSlot);
+  void losesTwoRepeatsOfEachJobForEachSlotSinceItsTrial(long triedSlot, long slot, int left) {
+    var ofThreeJobs = new TimerTurn(3, 20, false, TimerTurn.UNBOUNDED, triedSlot);
 
     assertThat(ofThreeJobs.repeatsIn(slot)).isEqualTo(left);
   }
