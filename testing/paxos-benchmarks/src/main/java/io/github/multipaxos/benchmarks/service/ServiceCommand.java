@@ -302,8 +302,9 @@ public final class ServiceCommand implements Callable<Integer> {
       Map<String, ConnectionSearch> byDriver = new LinkedHashMap<>();
       for (String driver : postgres.drivers()) {
         postgres.use(driver, operation);
-        byDriver.put(driver, search(postgres, operation, turns));
-        err.println(PostgresSide.NAME + " has tried " + driver + " for a " + operation.title());
+        ConnectionSearch search = search(postgres, operation, turns);
+        byDriver.put(driver, search);
+        err.println(driver + ", " + operation.title() + ", by connections: " + search.text());
       }
       String best =
           Collections.max(
