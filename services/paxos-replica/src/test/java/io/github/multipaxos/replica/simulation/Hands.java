@@ -33,8 +33,6 @@ final class Hands {
   /** Longer than any fault lasts, with the time to catch up. */
   private static final int PATIENCE_SECONDS = 600;
 
-  private static final long LONG_REPLAY_SLOTS = 5000;
-
   private final Cluster cluster;
   private final Mishaps mishaps;
   private CompletableFuture<?> attempt;
@@ -72,7 +70,7 @@ final class Hands {
     }
     boolean wasHeld = mishaps.isHeld();
     mishaps.hold(true);
-    if (!waitThroughReplays(condition)) {
+    if (!waitFor(PATIENCE_SECONDS, condition)) {
       List<String> reasons =
           cluster.nodes().stream()
               .map(it -> it + ": " + cluster.detailsOf(it).map(its -> its.health().reasons()))
@@ -81,26 +79,6 @@ final class Hands {
       throw new End();
     }
     mishaps.hold(wasHeld);
-  }
-
-  /** The replay of a long log takes longer than any fixed time, so it must only gain steadily. */
-  private boolean waitThroughReplays(BooleanSupplier condition) {
-    for (long lag = lag(); !waitFor(PATIENCE_SECONDS, condition); lag = lag()) {
-      if (lag < LONG_REPLAY_SLOTS || lag() > lag / 4 * 3) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Returns how many slots lie between the members. */
-  private long lag() {
-    var applied =
-        cluster.nodes().stream()
-            .flatMap(it -> cluster.detailsOf(it).stream())
-            .mapToLong(it -> it.appliedSlot())
-            .summaryStatistics();
-    return applied.getCount() == 0 ? 0 : applied.getMax() - applied.getMin();
   }
 
   void awaitReady() {
