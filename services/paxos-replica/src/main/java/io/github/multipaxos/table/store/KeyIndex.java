@@ -20,7 +20,7 @@ final class KeyIndex {
   private static final int MIN_WORDS = 8;
   private static final long[] NONE = {};
 
-  /** It is secret, so that no caller can aim keys at one place. No result depends on it. */
+  /** It is random, so that a caller does not know which keys collide. No result depends on it. */
   private final long salt = ThreadLocalRandom.current().nextLong();
 
   /** A word has 32 bits of the hash of a key, and the handle of its page. A free word is 0. */
