@@ -44,6 +44,9 @@ final class WorkSnapshots {
   private @Nullable MemberNames seenNames;
   private boolean isMixed;
 
+  /** Whether this process has seen all members with its own names of the state. */
+  private boolean hasSeenOnlyItsNames;
+
   /**
    * Creates the duty of a group that has not taken a step yet.
    *
@@ -75,6 +78,7 @@ final class WorkSnapshots {
     Versions used = core.configuration().versions();
     milestones.update(used, snapshots.newest().slot());
     tellWitnesses(core, tick);
+    followNames();
     if (!isDue(used)) {
       dueSlot = NOT_DUE;
       return;
@@ -94,22 +98,26 @@ final class WorkSnapshots {
     }
     boolean isPastMilestone =
         milestones.last() > snapshots.newest().slot() && !milestones.isMigrating(used);
-    // During a deployment, work alone is no reason to make a rollback harder.
+    // Work alone is no reason for a new release to make a rollback harder. The previous release
+    // goes on, or each restart of a deployment would have to repeat the work of all earlier ones.
     boolean hasWorked =
-        !state.isWitness() && schedule.hasWorkedLong(snapshots.lastWriteNanos()) && !isMixed();
+        !state.isWitness()
+            && schedule.hasWorkedLong(snapshots.lastWriteNanos())
+            && (!isMixed || hasSeenOnlyItsNames);
     // SnapshotRetry repeats a snapshot that has failed.
     return (isPastMilestone || hasWorked) && snapshots.failure().isEmpty();
   }
 
   /** Comparing the names at each tick would take longer than the rest of the tick. */
   @SuppressWarnings("ReferenceEquality") // the names are replaced when they change
-  private boolean isMixed() {
+  private void followNames() {
     MemberNames names = state.guards().names();
     if (names != seenNames) {
       seenNames = names;
       isMixed = state.snapshots().isMixed(names);
+      hasSeenOnlyItsNames |=
+          !isMixed && names.releases().values().stream().anyMatch(it -> !it.state().isEmpty());
     }
-    return isMixed;
   }
 
   /** A snapshot of a wrong state would outlast the return to the previous release (rule L10). */

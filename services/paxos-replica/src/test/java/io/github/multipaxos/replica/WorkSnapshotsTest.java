@@ -118,17 +118,41 @@ class WorkSnapshotsTest {
   }
 
   @Test
-  void letsWorkWaitForTheEndOfADeployment() {
+  void letsTheWorkOfANewReleaseWaitForTheEndOfItsDeployment() {
+    try (var cluster = new DrivenReplicas(3, First::new)) {
+      cluster.rest();
+      deploy(
+          cluster,
+          () ->
+              new Migrating() {
+                @Override
+                public Integer apply(Long id, Moment at) {
+                  cluster.process(1).spend(SECOND);
+                  return super.apply(id, at);
+                }
+              },
+          1);
+
+      work(cluster, 40);
+      assertThat(snapshotOf(cluster, 1)).isZero();
+
+      deploy(cluster, Migrating::new, 2, 3);
+      assertThat(snapshotOf(cluster, 1)).isPositive();
+    }
+  }
+
+  @Test
+  void keepsTheLastRestartOfADeploymentFromRepeatingAllItsWork() {
     try (var cluster = new DrivenReplicas(3, First::new)) {
       cluster.rest();
       deploy(cluster, costly(cluster), 1);
       deploy(cluster, Migrating::new, 3);
 
       work(cluster, 40);
-      assertThat(snapshotOf(cluster, 1)).isZero();
 
-      deploy(cluster, First::new, 3);
       assertThat(snapshotOf(cluster, 1)).isPositive();
+      deploy(cluster, Migrating::new, 2, 1);
+      assertThat(cluster.propose(1, 100L)).isEqualTo(41);
     }
   }
 
