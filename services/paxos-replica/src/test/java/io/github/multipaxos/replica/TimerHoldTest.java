@@ -15,6 +15,8 @@ import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.TimerTurn;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a leader asks to hold timers back (rule BD12). The test decides the order of the log. */
 class TimerHoldTest {
@@ -68,6 +70,16 @@ class TimerHoldTest {
     applyAt(3001, nextTurn());
 
     assertThat(turns.isHeldBack()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, false", "200, true"})
+  void holdsAJobAfterOneStepOnlyIfThatWasVeryCostly(long millis, boolean holds) {
+    startJob(Then.FIXED_DELAY, millis * 1000);
+
+    commandAt(10);
+
+    assertThat(nextTurn().holdsBack()).isEqualTo(holds);
   }
 
   @Test

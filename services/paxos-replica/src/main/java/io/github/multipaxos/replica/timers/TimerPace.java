@@ -63,6 +63,12 @@ final class TimerPace {
   /** They may exceed that share by so much. */
   private static final long BURST_NANOS = 5 * MILLISECOND;
 
+  /**
+   * Below this cost, a second request has to show that it was no pause of the process. Above it,
+   * too many slots would be logged meanwhile, each of which pays as much.
+   */
+  private static final long PROMPT_HOLD_NANOS = 100 * MILLISECOND;
+
   private static final long HOLD_MILLIS = 1000;
 
   private volatile int timers = 1;
@@ -126,11 +132,12 @@ final class TimerPace {
     long elapsed = Math.min(millis - excessMillis, 60_000);
     excessNanos = Math.max(0, excessNanos - elapsed * MILLISECOND / PARTS);
     excessMillis = millis;
-    if (excessNanos > BURST_NANOS && work.renewed() > 0) {
+    long renewedNanos = work.nanosOf(work.renewed());
+    if (renewedNanos > PROMPT_HOLD_NANOS || (excessNanos > BURST_NANOS && work.renewed() > 0)) {
       hold(millis);
       excessNanos = 0;
     } else {
-      excessNanos += work.nanosOf(work.renewed());
+      excessNanos += renewedNanos;
     }
     resize(work);
   }
