@@ -2,6 +2,7 @@ package io.github.multipaxos.replica.timers;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.node.handle.NodeHandle;
@@ -39,6 +40,11 @@ public final class TimerProposals {
   private volatile boolean hasProposed;
   private boolean isFirst = true;
 
+  /** The last trial that was seen to have ended, and the last slot that was chosen by then. */
+  private TimerTrial.@Nullable Result ended;
+
+  private long awaitedSlot;
+
   TimerProposals(TimerPace pace, TimerGrowth growth, TimerTrial trials) {
     this.pace = pace;
     this.growth = growth;
@@ -71,6 +77,9 @@ public final class TimerProposals {
     if (!hasWork) {
       afterTimers(/* isTurn= */ true, 0, Timers.NONE, pausedUntilNanos);
     }
+    if (trial != null && jobs > 0) {
+      trials.countRows();
+    }
     if (hasProposed && trial == null) {
       hasProposed = false;
       var _ = growth.isSlowing() ? null : trial();
@@ -85,7 +94,7 @@ public final class TimerProposals {
       // Only a logged call is named by a warning, and can be failed by an operator.
       trials.throughHangingCall(nowNanos).ifPresent(tried::complete);
     }
-    boolean isTrying = tried != null && !tried.isDone();
+    boolean isTrying = tried != null && (!tried.isDone() || awaitsCommands(tried));
     boolean isOverdue = isFirst || nowNanos - turnNanos >= LONGEST_GAP_NANOS;
     boolean mayFire = !isPaused && !isTrying && !isResting(nowNanos);
     boolean needsHold = pace.wantsHold() && !isHeldBack;
@@ -97,6 +106,23 @@ public final class TimerProposals {
     turnNanos = nowNanos;
     hasProposed = true;
     return Optional.of(turn);
+  }
+
+  /** Commands that were logged during a trial may have removed the rows of its repeats. */
+  @SuppressWarnings("ReferenceEquality") // Each trial has its own result.
+  private boolean awaitsCommands(CompletableFuture<TimerTrial.Result> tried) {
+    PaxosNode<?, ?> leader = node;
+    if (leader == null || tried.isCompletedExceptionally() || trials.isCalling()) {
+      return false; // Nothing is applied behind a call that hangs.
+    } else if (tried.join().repeats() <= Allowance.UNTRIED) {
+      return false;
+    }
+    NodeDetails details = leader.details();
+    if (ended != tried.join()) {
+      ended = tried.join();
+      awaitedSlot = details.chosenSlot();
+    }
+    return details.appliedSlot() < awaitedSlot;
   }
 
   /** The time that paced writers leave is meant for the member that lags (rule C11). */
@@ -114,7 +140,7 @@ public final class TimerProposals {
       return new TimerTurn(untried, 0, pace.wantsHold());
     }
     TimerTrial.Result reached = tried.join();
-    int repeats = reached.repeats();
+    int repeats = trials.repeatsLeftOf(reached);
     if (repeats == 0 || !countsJobs) {
       // Timers that become due after the trial may have as many places as without one.
       return turn(Math.max(reached.due(), reached.isSpent() ? 1 : untried), repeats, reached);

@@ -35,6 +35,8 @@ final class TimerTrial {
   private long endNanos;
   private long lastMillis;
   private boolean isSpent;
+  private long triedRows;
+  private volatile long lostRows;
 
   /** Each call sets this anew, which shows the counters to other threads. */
   private volatile boolean isCalling;
@@ -49,6 +51,8 @@ final class TimerTrial {
   Result measure(int most, long budgetNanos, Moment read) {
     Moment at = new Moment(read.slot() + 1, read.timeMillis() + 2, read.commandVersion());
     slot = read.slot();
+    triedRows = transactions.store().ownRows();
+    lostRows = 0;
     long began = clock.getAsLong();
     transactions.setMoment(at);
     try {
@@ -67,6 +71,25 @@ final class TimerTrial {
         lastMillis,
         isSpent,
         clock.getAsLong() - began);
+  }
+
+  /** Returns whether a trial is running a handler. Called by any thread. */
+  boolean isCalling() {
+    return isCalling;
+  }
+
+  /** Notes by how much the tables have shrunk since the last trial. Called between slots. */
+  void countRows() {
+    long before = lostRows;
+    lostRows = Math.max(before, triedRows - transactions.store().ownRows());
+  }
+
+  /**
+   * Returns the repeats of the last trial that are still safe. Each row that is gone may take each
+   * job one step past the rows that it was tried on. Called by any thread.
+   */
+  int repeatsLeftOf(Result last) {
+    return (int) Math.max(0, last.repeats - lostRows * last.jobs);
   }
 
   /**

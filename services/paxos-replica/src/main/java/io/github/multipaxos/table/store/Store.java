@@ -351,6 +351,14 @@ public final class Store<S> {
     return slot != null && slot.isOutbox();
   }
 
+  /** Returns how many rows the application has in its tables, except in the outboxes. */
+  public long ownRows() {
+    return slots.stream()
+        .filter(it -> !it.isOutbox() && !it.part().name().startsWith("paxos:"))
+        .mapToLong(it -> it.live().size())
+        .sum();
+  }
+
   /** Returns the places of the declared outboxes that had rows just now. Called by any thread. */
   public List<String> outboxesWithRows() {
     return slots.stream()
