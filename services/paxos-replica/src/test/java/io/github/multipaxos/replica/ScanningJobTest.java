@@ -2,6 +2,7 @@ package io.github.multipaxos.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
@@ -19,6 +20,7 @@ class ScanningJobTest {
 
   enum Order {
     BEGIN,
+    TAKE_LONG,
     REMOVE_THE_CHEAP_ROWS
   }
 
@@ -50,6 +52,8 @@ class ScanningJobTest {
         }
         state().positions().put(1L, -1L);
         state().timers().schedule(1L, at.timeMillis());
+      } else if (order == Order.TAKE_LONG) {
+        spend.accept(300_000_000L);
       } else {
         state().rows().headMap(CHEAP_ROWS).clear();
       }
@@ -74,13 +78,19 @@ class ScanningJobTest {
       cluster.propose(1, Order.BEGIN);
       cluster.driver.advance(Duration.ofMillis(afterMillis));
 
+      var _ = cluster.replica(1).propose(Order.TAKE_LONG);
+      cluster.driver.advance(Duration.ofMillis(1)); // The removal waits in a later slot.
       cluster.propose(1, Order.REMOVE_THE_CHEAP_ROWS);
       cluster.driver.advance(Duration.ofSeconds(3));
 
       // Work that begins at one instant of virtual time is done without a break.
-      assertThat(nanosByInstant.values())
-          .anyMatch(it -> it >= 100_000_000L)
-          .allMatch(it -> it < 1_000_000_000L);
+      assertThat(nanosByInstant.values()).allMatch(it -> it < 1_000_000_000L);
+      long position =
+          cluster
+              .replica(1)
+              .read(Consistency.LINEARIZABLE, it -> ((State) it).positions().get(1L))
+              .join();
+      assertThat(position).isGreaterThan(CHEAP_ROWS);
     }
   }
 }

@@ -40,9 +40,7 @@ public final class TimerProposals {
   private volatile boolean hasProposed;
   private boolean isFirst = true;
 
-  /** The last trial that was seen to have ended, and the last slot that was chosen by then. */
-  private TimerTrial.@Nullable Result ended;
-
+  /** The last slot that was chosen when the next turn became ready; 0 until then. */
   private long awaitedSlot;
 
   TimerProposals(TimerPace pace, TimerGrowth growth, TimerTrial trials) {
@@ -94,11 +92,13 @@ public final class TimerProposals {
       // Only a logged call is named by a warning, and can be failed by an operator.
       trials.throughHangingCall(nowNanos).ifPresent(tried::complete);
     }
-    boolean isTrying = tried != null && (!tried.isDone() || awaitsCommands(tried));
+    boolean isTrying = tried != null && !tried.isDone();
     boolean isOverdue = isFirst || nowNanos - turnNanos >= LONGEST_GAP_NANOS;
-    boolean mayFire = !isPaused && !isTrying && !isResting(nowNanos);
+    boolean isReady = !isPaused && !isTrying && !isResting(nowNanos);
+    awaitedSlot = isReady ? slotToAwait(tried) : 0;
+    boolean mayFire = isReady && awaitedSlot == 0;
     boolean needsHold = pace.wantsHold() && !isHeldBack;
-    if (!mayFire && !needsHold && (isTrying || !isOverdue)) {
+    if (!mayFire && !needsHold && (isTrying || isReady || !isOverdue)) {
       return Optional.empty();
     }
     TimerTurn turn = mayFire ? fitting(tried) : new TimerTurn(0, 0, /* holdsBack= */ true);
@@ -108,21 +108,22 @@ public final class TimerProposals {
     return Optional.of(turn);
   }
 
-  /** Commands that were logged during a trial may have removed the rows of its repeats. */
-  @SuppressWarnings("ReferenceEquality") // Each trial has its own result.
-  private boolean awaitsCommands(CompletableFuture<TimerTrial.Result> tried) {
+  /**
+   * Returns the slot that must be applied before a long turn of a job, or 0. The commands that are
+   * in the log already may remove the rows that the job was tried on.
+   */
+  private long slotToAwait(@Nullable CompletableFuture<TimerTrial.Result> tried) {
     PaxosNode<?, ?> leader = node;
-    if (leader == null || tried.isCompletedExceptionally() || trials.isCalling()) {
-      return false; // Nothing is applied behind a call that hangs.
-    } else if (tried.join().repeats() <= Allowance.UNTRIED) {
-      return false;
+    if (leader == null
+        || tried == null
+        || tried.isCompletedExceptionally()
+        || tried.join().repeats() <= Allowance.UNTRIED
+        || trials.isCalling()) { // Nothing is applied behind a call that hangs.
+      return 0;
     }
     NodeDetails details = leader.details();
-    if (ended != tried.join()) {
-      ended = tried.join();
-      awaitedSlot = details.chosenSlot();
-    }
-    return details.appliedSlot() < awaitedSlot;
+    long slot = awaitedSlot == 0 ? details.chosenSlot() : awaitedSlot;
+    return details.appliedSlot() < slot ? slot : 0;
   }
 
   /** The time that paced writers leave is meant for the member that lags (rule C11). */
