@@ -207,7 +207,7 @@ class TimerTurnsTest {
 
   /** The slower tick is that of a further group. */
   @ParameterizedTest
-  @CsvSource({"20ms, 500, 1100", "100ms, 100, 1100", "100ms, 250, 2000"})
+  @CsvSource({"20ms, 500, 1100", "100ms, 100, 1100", "100ms, 250, 2000", "50ms, 1000, 500"})
   void periodicTimersGetTheTimeThatCommandsDoNotUse(String tick, int count, long micros) {
     start(1, Map.of("tick", tick, "heartbeat", "500ms", "election-timeout", "2s"));
     cluster.propose(1, new Start(1, count, 5, Then.EACH_SECOND, micros, Long.MAX_VALUE));

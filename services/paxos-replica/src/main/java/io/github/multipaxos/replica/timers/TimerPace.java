@@ -223,7 +223,7 @@ final class TimerPace {
     fitting = Math.min(fitting, work.fired * (TURN_BYTES << doublings) / Math.max(1, work.bytes));
     timers = (int) Math.max(1, Math.min(fitting, 4L * work.fired));
     long untriedNanos = work.nanos * Allowance.UNTRIED / work.fired;
-    gainsByTrial = timers > Allowance.UNTRIED && untriedNanos < Math.max(TURN_NANOS, turnNanos / 4);
+    gainsByTrial = timers > Allowance.UNTRIED && untriedNanos < Math.max(TURN_NANOS, turnNanos / 5);
   }
 
   boolean wantsHold() {
@@ -237,6 +237,14 @@ final class TimerPace {
   /** Returns how many timers the next turn may fire, to judge by the last ones. */
   int timers() {
     return timers;
+  }
+
+  /**
+   * Returns how many timers a turn may fire without a trial. Turns begin only at ticks, so the
+   * usual number would leave half of the time unused where a trial would cost more than it gains.
+   */
+  int untriedTimers(boolean hasBacklog) {
+    return Math.min(timers, (hasBacklog && !gainsByTrial ? 2 : 1) * Allowance.UNTRIED);
   }
 
   /** Returns whether tried turns end a backlog sooner, although they run each handler twice. */

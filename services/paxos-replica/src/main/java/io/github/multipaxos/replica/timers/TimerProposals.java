@@ -136,7 +136,7 @@ public final class TimerProposals {
   }
 
   private TimerTurn fitting(@Nullable CompletableFuture<TimerTrial.Result> tried) {
-    int untried = Math.min(pace.timers(), Allowance.UNTRIED);
+    int untried = pace.untriedTimers(/* hasBacklog= */ backlogMillis != Timers.NONE);
     if (tried == null || tried.isCompletedExceptionally()) {
       return new TimerTurn(untried, 0, pace.wantsHold());
     }
