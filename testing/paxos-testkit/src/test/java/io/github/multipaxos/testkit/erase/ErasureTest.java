@@ -190,10 +190,15 @@ class ErasureTest {
     assertThat(cluster.node(1).details().warnings())
         .extracting(NodeWarning::code)
         .contains(NodeWarning.NOT_ERASED);
+    cluster.pass(60);
+    assertThat(cluster.node(3).details().warnings())
+        .extracting(NodeWarning::code)
+        .contains(NodeWarning.NOT_ERASED);
     cluster.start(2);
     cluster.pass(20);
     assertThat(cluster.node(1).details().erasing()).isEmpty();
-    assertThat(cluster.node(1).details().warnings())
+    assertThat(List.of(1, 3))
+        .flatMap(id -> cluster.node(id).details().warnings())
         .extracting(NodeWarning::code)
         .doesNotContain(NodeWarning.NOT_ERASED);
   }
