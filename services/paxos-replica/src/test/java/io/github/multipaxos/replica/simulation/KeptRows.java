@@ -26,10 +26,18 @@ final class KeptRows {
   /** How many queries hold the version of each slot. */
   private final NavigableMap<Long, Integer> versions = new TreeMap<>();
 
+  /** The size of all tables in each of those versions. */
+  private final Map<Long, Long> tableBytes = new HashMap<>();
+
   private long bytes;
 
   long bytes() {
     return bytes;
+  }
+
+  /** Returns the size of the tables in the largest version that a query holds. */
+  long largestTableBytes() {
+    return tableBytes.values().stream().mapToLong(it -> it).max().orElse(0);
   }
 
   void onWrite(Object row, long oldBytes, long slot) {
@@ -42,13 +50,15 @@ final class KeptRows {
   }
 
   /** Notes a query that holds the version of a slot, and returns what ends that. */
-  Runnable hold(long slot) {
+  Runnable hold(long slot, long bytesOfTables) {
+    tableBytes.putIfAbsent(slot, bytesOfTables);
     count(slot, 1);
     return () -> count(slot, -1);
   }
 
   private void count(long slot, int change) {
     versions.merge(slot, change, (before, more) -> before + more == 0 ? null : before + more);
+    tableBytes.keySet().retainAll(versions.keySet());
     bytes = 0;
     for (int i = replaced.size() - 1;
         i >= 0 && versions.lowerKey(replaced.get(i).toSlot) != null;

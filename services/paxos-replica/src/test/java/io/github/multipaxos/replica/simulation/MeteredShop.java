@@ -107,7 +107,7 @@ final class MeteredShop implements Meter {
       process.threads().occupy(nanos);
     }
     if (!member.hasTablesOnDisk) {
-      var _ = process.after(nanos + 1, heap.kept.hold(versionSlot));
+      var _ = process.after(nanos + 1, heap.kept.hold(versionSlot, heap.tableBytes()));
       checkHeap();
     }
   }

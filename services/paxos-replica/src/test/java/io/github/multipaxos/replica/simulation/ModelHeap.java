@@ -55,7 +55,8 @@ final class ModelHeap implements HeapGauge.Heap {
 
   /** The manual asks for room for a copy of large tables, which a running query can keep. */
   boolean lacksRoomForACopy() {
-    return 5 * tableBytes() >= 2 * maxBytes && kept.bytes() > 0 && !isExhaustedByTables();
+    long largest = Math.max(tableBytes(), kept.largestTableBytes());
+    return 5 * largest >= 2 * maxBytes && kept.bytes() > 0 && !isExhaustedByTables();
   }
 
   boolean isExhaustedByTables() {
