@@ -197,7 +197,7 @@ final class CallRoutes {
     } else if (type.isCommand() && !threads.beginCommand(exchange)) {
       throw new Refusal(CallProblems.CLOSED);
     }
-    AtomicBoolean isLarge = new AtomicBoolean();
+    AtomicBoolean isLarge = new AtomicBoolean(true); // until the size is known
     var _ =
         type.call(
                 request,

@@ -49,7 +49,8 @@ public abstract class CallSource {
      *
      * @param authorize gets the typed request before it is sent, and throws if it is not allowed
      * @param reserve gets the encoded size of the result at once, and throws if it has no room
-     * @param threads complete a command, since the thread that applies must not wait for that
+     * @param threads complete a command, since the thread that applies must not wait for that. They
+     *     also complete a query that has ended before this method returns
      * @param json writes the plain result, which is converted only as it is read
      */
     CompletableFuture<String> call(

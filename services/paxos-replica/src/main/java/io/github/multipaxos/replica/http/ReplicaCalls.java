@@ -190,12 +190,24 @@ public final class ReplicaCalls extends CallSource {
         authorize.accept(read);
         PaxosClient<?, ?, ?> open = openClient();
         TraceHeaders caller = TraceHeaders.of(headers.traceparent(), headers.tracestate());
+        CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         CompletableFuture<?> kept =
+            answer.whenComplete(
+                (value, failure) -> reserve.accept(failure == null ? sizeOf(value) : 0));
+        CompletableFuture<String> written =
+            (isCommand ? kept.whenCompleteAsync((value, failure) -> {}, threads) : kept)
+                .thenApply(value -> writing(() -> json.apply(result.toLazyPlain(value))));
+        Thread sender = Thread.currentThread();
+        var _ =
             LinkedClient.serve(open, read, caller, () -> send(open, read, headers))
-                .whenComplete(
-                    (value, failure) -> reserve.accept(failure == null ? sizeOf(value) : 0));
-        return (isCommand ? kept.whenCompleteAsync((value, failure) -> {}, threads) : kept)
-            .thenApply(value -> writing(() -> json.apply(result.toLazyPlain(value))));
+                .thenCompose(
+                    value -> {
+                      // The result of a query that has ended already must not hold up the port.
+                      boolean isEarly = !isCommand && sender.equals(Thread.currentThread());
+                      return answer.completeAsync(() -> value, isEarly ? threads : Runnable::run);
+                    })
+                .exceptionally(answer::completeExceptionally);
+        return written;
       } catch (RuntimeException e) {
         return CompletableFuture.failedFuture(e);
       }
