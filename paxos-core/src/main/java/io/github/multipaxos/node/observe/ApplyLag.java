@@ -10,15 +10,22 @@ import java.util.Deque;
  * <p>The node was up to date at a tick if it then knew a leader, and has since applied every slot
  * that it then knew to be chosen. A node that starts, or that was cut off, therefore lags until it
  * has caught up once. The protocol thread observes; any thread may ask.
+ *
+ * <p>After a start, the node has to come within half of the tolerance. Otherwise it would become
+ * ready at the very limit, and the next burst of commands would end that again.
  */
 final class ApplyLag {
 
   private record Observation(long tick, long knownThrough) {}
 
+  /** The load may keep a node from coming closer, so it tries only for so many tolerances. */
+  private static final int PATIENCE = 10;
+
   /** The observations within the tolerance that the state machine has not reached, oldest first. */
   private final Deque<Observation> unreached = new ArrayDeque<>();
 
   private boolean wasUpToDate;
+  private long firstReachedTick = Long.MAX_VALUE;
   private long upToDateTick;
   private long behindTicks;
   private volatile long ticks = 1;
@@ -36,7 +43,10 @@ final class ApplyLag {
     while (!unreached.isEmpty()) {
       Observation oldest = unreached.element();
       if (oldest.knownThrough() <= appliedThrough) {
-        wasUpToDate = true;
+        firstReachedTick = Math.min(firstReachedTick, tick);
+        wasUpToDate |=
+            tick - oldest.tick() <= toleranceTicks / 2
+                || tick - firstReachedTick >= PATIENCE * toleranceTicks;
         upToDateTick = oldest.tick();
       } else if (tick - oldest.tick() <= toleranceTicks) {
         break;

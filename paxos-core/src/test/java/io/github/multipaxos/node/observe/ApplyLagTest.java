@@ -20,6 +20,25 @@ class ApplyLagTest {
     assertThat(lag.ticks()).isZero();
   }
 
+  /** Returns the tick at which a node that stays so many ticks behind is first up to date. */
+  private int firstUpToDateTick(int behind) {
+    int tick = 0;
+    for (; !lag.wasUpToDate(); tick += 5) {
+      lag.observe(tick, true, 1000 + tick, 1000 + tick - behind, TOLERANCE);
+    }
+    return tick - 5;
+  }
+
+  @Test
+  void isUpToDateAfterAStartOnceItIsWithinHalfOfTheTolerance() {
+    assertThat(firstUpToDateTick(TOLERANCE / 2)).isEqualTo(TOLERANCE / 2);
+  }
+
+  @Test
+  void waitsForTenTolerancesIfItComesNoCloserAfterAStart() {
+    assertThat(firstUpToDateTick(40)).isEqualTo(40 + 10 * TOLERANCE);
+  }
+
   @Test
   void ignoresManySlotsThatAreAppliedSoon() {
     lag.observe(0, true, 0, 0, TOLERANCE);
