@@ -41,6 +41,9 @@ final class Cluster {
   /** For each size of heap, the largest tables that a healthy member has had in it. */
   private final Map<Long, Long> acceptedBytes = new HashMap<>();
 
+  /** The last look at which the voters of that time had no healthy majority. */
+  private long withoutMajorityNanos = Long.MIN_VALUE;
+
   private int restores;
   private int lastId;
 
@@ -205,6 +208,9 @@ final class Cluster {
                 nodes().stream()
                     .filter(it -> !ids.contains(it.nodeId()))
                     .forEach(Node::onUnhealthy));
+    if (!hasHealthyVotersSince(nanos())) {
+      withoutMajorityNanos = nanos();
+    }
   }
 
   /** Returns the status of a member at the last {@link #look}, if it has run since. */
@@ -246,8 +252,12 @@ final class Cluster {
         .max(Comparator.comparingLong(it -> it.appliedSlot()));
   }
 
-  /** Returns whether a majority of the voters has been healthy since a time. */
+  /** Returns whether a majority of the voters, whoever they were, has been healthy since a time. */
   boolean hasMajoritySince(long nanos) {
+    return withoutMajorityNanos <= nanos && hasHealthyVotersSince(nanos);
+  }
+
+  private boolean hasHealthyVotersSince(long nanos) {
     Set<NodeId> voters =
         foremost().<Set<NodeId>>map(it -> it.members().membership().voters()).orElse(Set.of());
     long healthy =
