@@ -40,7 +40,11 @@ final class HandoverTimer {
   /** The aim of replacing a slow leader. Every other aim is the member that should lead. */
   private static final NodeId ANY_QUICK = NodeId.NOBODY;
 
-  private record Handover(NodeId aim, long nanos) {}
+  private record Handover(NodeId aim, long nanos, boolean wasOfReplay) {
+    Handover(NodeId aim, long nanos) {
+      this(aim, nanos, /* wasOfReplay= */ false);
+    }
+  }
 
   /** The wait of a former leader, which begins anew if that member is slow meanwhile. */
   private record Rest(long sinceNanos, boolean wasSlow) {}
@@ -60,10 +64,8 @@ final class HandoverTimer {
   private long slowNanos;
   private boolean wasSlow;
 
-  /** Whether the leader is slow because it replays its log, and whether the last one was. */
+  /** Whether the leader is slow because it replays its log. */
   private boolean replays;
-
-  private boolean hasReplacedAReplay;
 
   /** Whether a handover is counted already that may still be under way. */
   private boolean isCounted;
@@ -147,8 +149,7 @@ final class HandoverTimer {
   void onHandover() {
     onMissed(ANY_QUICK);
     onMissed(leader);
-    onTrial = new Handover(ANY_QUICK, now);
-    hasReplacedAReplay = replays;
+    onTrial = new Handover(ANY_QUICK, now, replays);
     rests.put(leader, new Rest(now, /* wasSlow= */ true));
     slowNanos = 0;
     isCounted = true;
@@ -180,10 +181,10 @@ final class HandoverTimer {
     long trialNanos = (aim.equals(ANY_QUICK) ? QUICK_TRIAL_UNITS : RETURN_TRIAL_UNITS) * unitNanos;
     if (onTrial == null || !onTrial.aim.equals(aim) || now - onTrial.nanos > trialNanos) {
       return false;
-    } else if (aim.equals(ANY_QUICK) && hasReplacedAReplay && !replays) {
+    } else if (onTrial.wasOfReplay && !replays) {
       return false; // It has helped, and the successor has a fault of its own.
     }
-    futile.add(new Handover(aim, now));
+    futile.add(new Handover(aim, now, onTrial.wasOfReplay));
     onTrial = null;
     return true;
   }
@@ -210,7 +211,9 @@ final class HandoverTimer {
   private long waitNanos(NodeId aim, long firstNanos) {
     long wait = firstNanos;
     for (Handover handover : futile) {
-      if (handover.aim.equals(aim)) {
+      // A leader that replays serves nobody, so it does not wait for what has failed with delays.
+      boolean isOther = aim.equals(ANY_QUICK) && replays && !handover.wasOfReplay;
+      if (handover.aim.equals(aim) && !isOther) {
         wait = Math.min(4 * wait, MAX_WAIT_UNITS * unitNanos);
       }
     }

@@ -90,6 +90,22 @@ class HandoverTimerTest {
   }
 
   @Test
+  void aLeaderThatReplaysDoesNotWaitLongerBecauseTheLastOneHadADelay() {
+    for (long now = 0; moves.size() < 3; now++) {
+      advance(now, Set.of(leader));
+      if (leader.equals(TWO)) {
+        timer.onLeaderReplays();
+      }
+      if (timer.isDue()) {
+        move(now);
+      }
+    }
+
+    // The wait after a delay still grows, so the two do not take turns for ever.
+    assertThat(moves).containsExactly(10L, 21L, 62L);
+  }
+
+  @Test
   void singlePausesDoNotAddUp() {
     runWithFaultOnNodeOne(HOUR, now -> now % 15 < 6);
 
