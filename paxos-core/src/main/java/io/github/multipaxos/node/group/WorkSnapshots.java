@@ -98,8 +98,8 @@ final class WorkSnapshots {
     }
     boolean isPastMilestone =
         milestones.last() > snapshots.newest().slot() && !milestones.isMigrating(used);
-    // Work alone is no reason for a new release to make a rollback harder. The previous release
-    // goes on, or each restart of a deployment would have to repeat the work of all earlier ones.
+    // Work alone is no reason for a new release to make a rollback harder. The release that it
+    // replaces goes on, or each restart of a deployment would repeat the work of all earlier ones.
     boolean hasWorked =
         !state.isWitness()
             && schedule.hasWorkedLong(snapshots.lastWriteNanos())

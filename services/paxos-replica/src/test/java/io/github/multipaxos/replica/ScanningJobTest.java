@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,11 +23,17 @@ class ScanningJobTest {
   enum Order {
     BEGIN,
     TAKE_LONG,
-    REMOVE_THE_CHEAP_ROWS
+    ARCHIVE_THE_CHEAP_ROWS,
+    FILL_THE_ARCHIVE,
+    PURGE_A_PART_OF_THE_ARCHIVE
   }
 
   /** A row says how many nanoseconds it costs. */
-  record State(Table<Long, Long> rows, Table<Long, Long> positions, Deadlines<Long> timers) {}
+  record State(
+      Table<Long, Long> rows,
+      Table<Long, Long> archive,
+      Table<Long, Long> positions,
+      Deadlines<Long> timers) {}
 
   static final class Scan extends TableMachine<State, Order, Integer> {
     private final LongConsumer spend;
@@ -46,16 +54,23 @@ class ScanningJobTest {
 
     @Override
     public Integer apply(Order order, Moment at) {
-      if (order == Order.BEGIN) {
-        for (long key = 0; key < CHEAP_ROWS + 200; key++) {
-          state().rows().put(key, key < CHEAP_ROWS ? 500_000L : 100_000_000L);
+      switch (order) {
+        case BEGIN -> {
+          for (long key = 0; key < CHEAP_ROWS + 200; key++) {
+            state().rows().put(key, key < CHEAP_ROWS ? 500_000L : 100_000_000L);
+          }
+          state().positions().put(1L, -1L);
+          state().timers().schedule(1L, at.timeMillis());
         }
-        state().positions().put(1L, -1L);
-        state().timers().schedule(1L, at.timeMillis());
-      } else if (order == Order.TAKE_LONG) {
-        spend.accept(300_000_000L);
-      } else {
-        state().rows().headMap(CHEAP_ROWS).clear();
+        case TAKE_LONG -> spend.accept(300_000_000L);
+        case ARCHIVE_THE_CHEAP_ROWS -> {
+          state().archive().putAll(state().rows().headMap(CHEAP_ROWS));
+          state().rows().headMap(CHEAP_ROWS).clear();
+        }
+        case FILL_THE_ARCHIVE ->
+            LongStream.range(0, 60_000).forEach(it -> state().archive().put(it, it));
+        case PURGE_A_PART_OF_THE_ARCHIVE ->
+            state().archive().headMap(state().archive().firstKey() + 500).clear();
       }
       return state().rows().size();
     }
@@ -80,17 +95,37 @@ class ScanningJobTest {
 
       var _ = cluster.replica(1).propose(Order.TAKE_LONG);
       cluster.driver.advance(Duration.ofMillis(1)); // The removal waits in a later slot.
-      cluster.propose(1, Order.REMOVE_THE_CHEAP_ROWS);
+      cluster.propose(1, Order.ARCHIVE_THE_CHEAP_ROWS);
       cluster.driver.advance(Duration.ofSeconds(3));
 
       // Work that begins at one instant of virtual time is done without a break.
       assertThat(nanosByInstant.values()).allMatch(it -> it < 1_000_000_000L);
-      long position =
-          cluster
-              .replica(1)
-              .read(Consistency.LINEARIZABLE, it -> ((State) it).positions().get(1L))
-              .join();
-      assertThat(position).isGreaterThan(CHEAP_ROWS);
+      assertThat(positionIn(cluster)).isGreaterThan(CHEAP_ROWS);
     }
+  }
+
+  @Test
+  void removalsFromAnotherTableDoNotSlowTheJob() {
+    try (var cluster = new DrivenReplicas(1, () -> new Scan(_ -> {}))) {
+      cluster.start(1, () -> new Scan(nanos -> cluster.process(1).spend(nanos)));
+      cluster.rest();
+      cluster.propose(1, Order.FILL_THE_ARCHIVE);
+      cluster.propose(1, Order.BEGIN);
+
+      for (int i = 0; i < 100; i++) {
+        var _ = cluster.replica(1).propose(Order.PURGE_A_PART_OF_THE_ARCHIVE);
+        cluster.driver.advance(Duration.ofMillis(20));
+      }
+
+      // Each step takes half a millisecond in its trial, and as long in its turn.
+      assertThat(positionIn(cluster)).isGreaterThan(800);
+    }
+  }
+
+  private static long positionIn(DrivenReplicas cluster) {
+    return cluster
+        .replica(1)
+        .read(Consistency.LINEARIZABLE, it -> ((State) it).positions().get(1L))
+        .join();
   }
 }

@@ -75,9 +75,6 @@ public final class TimerProposals {
     if (!hasWork) {
       afterTimers(/* isTurn= */ true, 0, Timers.NONE, pausedUntilNanos);
     }
-    if (trial != null && jobs > 0) {
-      trials.countRows();
-    }
     if (hasProposed && trial == null) {
       hasProposed = false;
       var _ = growth.isSlowing() ? null : trial();
@@ -110,7 +107,7 @@ public final class TimerProposals {
 
   /**
    * Returns the slot that must be applied before a long turn of a job, or 0. The commands that are
-   * in the log already may remove the rows that the job was tried on.
+   * chosen already may remove the rows that the job was tried on.
    */
   private long slotToAwait(@Nullable CompletableFuture<TimerTrial.Result> tried) {
     PaxosNode<?, ?> leader = node;

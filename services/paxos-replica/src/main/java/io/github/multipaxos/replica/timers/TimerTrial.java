@@ -35,8 +35,7 @@ final class TimerTrial {
   private long endNanos;
   private long lastMillis;
   private boolean isSpent;
-  private long triedRows;
-  private volatile long lostRows;
+  private volatile LongSupplier lostRows = () -> 0;
 
   /** Each call sets this anew, which shows the counters to other threads. */
   private volatile boolean isCalling;
@@ -51,17 +50,10 @@ final class TimerTrial {
   Result measure(int most, long budgetNanos, Moment read) {
     Moment at = new Moment(read.slot() + 1, read.timeMillis() + 2, read.commandVersion());
     slot = read.slot();
-    triedRows = transactions.store().ownRows();
-    lostRows = 0;
+    lostRows = () -> 0;
     long began = clock.getAsLong();
     transactions.setMoment(at);
-    try {
-      var _ = transactions.calls().tryOut(() -> run(most, budgetNanos, at));
-    } catch (OutOfMemoryError e) {
-      isSpent = true; // The trial is undone, and the timers before this one fit.
-    } finally {
-      isCalling = false;
-    }
+    lostRows = transactions.store().lossesOfTablesScannedBy(() -> tryOut(most, budgetNanos, at));
     int due = firing.fired() - firing.repeated();
     return new Result(
         slot,
@@ -78,18 +70,12 @@ final class TimerTrial {
     return isCalling;
   }
 
-  /** Notes by how much the tables have shrunk since the last trial. Called between slots. */
-  void countRows() {
-    long before = lostRows;
-    lostRows = Math.max(before, triedRows - transactions.store().ownRows());
-  }
-
   /**
    * Returns the repeats of the last trial that are still safe. Each row that is gone may take each
    * job one step past the rows that it was tried on. Called by any thread.
    */
   int repeatsLeftOf(Result last) {
-    return (int) Math.max(0, last.repeats - lostRows * last.jobs);
+    return (int) Math.max(0, last.repeats - lostRows.getAsLong() * last.jobs);
   }
 
   /**
@@ -104,6 +90,16 @@ final class TimerTrial {
     int due = firing.fired() - firing.repeated() + 1;
     return Optional.of(
         new Result(slot, due, repeats, firing.jobs(), lastMillis, /* isSpent= */ true, 0));
+  }
+
+  private void tryOut(int most, long budgetNanos, Moment at) {
+    try {
+      var _ = transactions.calls().tryOut(() -> run(most, budgetNanos, at));
+    } catch (OutOfMemoryError e) {
+      isSpent = true; // The trial is undone, and the timers before this one fit.
+    } finally {
+      isCalling = false;
+    }
   }
 
   private void run(int most, long budgetNanos, Moment at) {

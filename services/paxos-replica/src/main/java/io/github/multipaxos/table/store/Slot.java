@@ -48,6 +48,9 @@ final class Slot implements Place {
 
   private boolean hasRemoved;
 
+  /** Whether the rows were read in another way than by one key. It serves only as a hint. */
+  private boolean wasScanned;
+
   /** Whether the present call has changed the rows. It is set with the lock. */
   private boolean hasChanged;
 
@@ -156,7 +159,15 @@ final class Slot implements Place {
   public Rows rows() {
     Rows present = readable();
     onRead(null);
+    wasScanned = true;
     return present;
+  }
+
+  /** Returns whether the rows have been scanned since the last call of this method. */
+  boolean takeWasScanned() {
+    boolean was = wasScanned;
+    wasScanned = false;
+    return was;
   }
 
   private Rows readable() {

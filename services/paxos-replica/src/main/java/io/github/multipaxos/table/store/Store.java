@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -351,12 +353,23 @@ public final class Store<S> {
     return slot != null && slot.isOutbox();
   }
 
-  /** Returns how many rows the application has in its tables, except in the outboxes. */
-  public long ownRows() {
-    return slots.stream()
-        .filter(it -> !it.isOutbox() && !it.part().name().startsWith("paxos:"))
-        .mapToLong(it -> it.live().size())
-        .sum();
+  /**
+   * Runs work that is undone, and returns what tells any thread how many rows the tables that it
+   * has scanned have lost since. Outboxes do not count, because they shrink all the time.
+   */
+  public LongSupplier lossesOfTablesScannedBy(Runnable work) {
+    slots.forEach(Slot::takeWasScanned);
+    work.run();
+    Map<Slot, Integer> sizes = new HashMap<>();
+    for (Slot slot : slots) {
+      if (slot.takeWasScanned() && slot.view() instanceof Table<?, ?> && !slot.isOutbox()) {
+        sizes.put(slot, slot.live().size());
+      }
+    }
+    return () ->
+        sizes.entrySet().stream()
+            .mapToLong(it -> Math.max(0, it.getValue() - it.getKey().live().size()))
+            .sum();
   }
 
   /** Returns the places of the declared outboxes that had rows just now. Called by any thread. */

@@ -26,7 +26,7 @@ final class KeptRows {
   /** How many queries hold the version of each slot. */
   private final NavigableMap<Long, Integer> versions = new TreeMap<>();
 
-  /** The size of all tables in each of those versions. */
+  /** The size of all tables when the first query of each of those versions began. */
   private final Map<Long, Long> tableBytes = new HashMap<>();
 
   private long bytes;
@@ -35,7 +35,7 @@ final class KeptRows {
     return bytes;
   }
 
-  /** Returns the size of the tables in the largest version that a query holds. */
+  /** Returns the largest size that the tables have had when a running query began. */
   long largestTableBytes() {
     return tableBytes.values().stream().mapToLong(it -> it).max().orElse(0);
   }
