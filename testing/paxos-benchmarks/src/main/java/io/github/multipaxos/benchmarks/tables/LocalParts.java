@@ -41,8 +41,8 @@ record LocalParts(Site site, Report report, Progress progress, int repeat, int o
       progress.say("transactions on " + rows + " rows");
       String size = rows + " rows: ";
       Line heap = call(process, Line.of("fill").with("rows", rows));
-      compare(size + "bytes of a row besides its key", heap, "table", "TreeMap", "map", rows);
-      compare(size + "estimated bytes of a row", heap, "estimate", "measured", "heap", rows);
+      compare(size + "bytes of a row with its key", heap, "table", "TreeMap", "map", rows);
+      compare(size + "estimated bytes of a row", heap, "estimate", "measured", "table", rows);
       for (int turn = -WARMUP_TURNS; turn < repeat; turn++) {
         Line cpu = call(process, Line.of("transact").with("times", operations));
         if (turn >= 0) {

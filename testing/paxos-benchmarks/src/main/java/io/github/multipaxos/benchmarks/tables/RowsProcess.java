@@ -75,7 +75,7 @@ final class RowsProcess implements Answers {
     };
   }
 
-  /** Replaces all rows, and tells the heap of the keys, of the table and of the map. */
+  /** Replaces all rows, and tells the heap of the table and of the map, each with its keys. */
   private Line fill(int rows) {
     map.clear();
     store = new Store<>(schema);
@@ -92,9 +92,8 @@ final class RowsProcess implements Answers {
     }
     long withMap = heapBytes();
     return Line.of("figures")
-        .with("table", withTable - withKeys)
-        .with("map", withMap - withTable)
-        .with("heap", withTable - empty)
+        .with("table", withTable - withKeys) // A table copies its keys, and a map does not.
+        .with("map", withMap - withTable + withKeys - empty)
         .with("estimate", estimate());
   }
 
