@@ -13,7 +13,6 @@ import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.DelayMeter;
 import io.github.multipaxos.node.peers.Lag;
 import io.github.multipaxos.node.peers.Progress;
-import io.github.multipaxos.node.peers.RelayTransport;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.spi.LocalFacts;
 import java.nio.ByteBuffer;
@@ -37,6 +36,9 @@ final class Probation {
   /** Members that are built separately may never have the same classes. */
   private static final Duration LONGEST = Duration.ofHours(1);
 
+  /** For so long, the first answer waits for replicas that have started and are catching up. */
+  private static final Duration WAIT_FOR_STARTS = Duration.ofSeconds(30);
+
   /** A member that says none of these would reach the slot to compare too late. */
   private static final Set<Lag> IN_STEP = EnumSet.of(Lag.NONE, Lag.SILENT, Lag.NO_LEADER);
 
@@ -57,6 +59,7 @@ final class Probation {
   private long caughtUpSlot = Long.MAX_VALUE;
   private long countedSlot = Long.MAX_VALUE;
   private long lastTick = Long.MAX_VALUE;
+  private long impatientTick = Long.MAX_VALUE;
   private Ballot leader = Ballot.NONE;
   private long ableTick = -1;
   private long agreedSlot;
@@ -130,7 +133,9 @@ final class Probation {
     boolean isAlone = isAlone(tick);
     watchForTie(tick);
     // A dispute rejects the answers.
-    boolean passes = dispute.isOpen() || (isAlone && hasCaughtUp && !leader.equals(Ballot.NONE));
+    boolean passes =
+        dispute.isOpen()
+            || (isAlone && hasCaughtUp && !leader.equals(Ballot.NONE) && !awaitsStarts(tick));
     boolean isReplayed = !applier.isRestoring() && applier.appliedThrough() >= core.chosenThrough();
     answers.allow(
         passes ? HeldAnswers.ALL : comparedSlot,
@@ -167,14 +172,36 @@ final class Probation {
    * its leader has yet to hear of the others.
    */
   private boolean isAlone(long tick) {
-    RelayTransport peers = host.links().relays();
-    boolean isAble =
-        isMajority(it -> isSelf(it) || (peers.reaches(it) && IN_STEP.contains(heard().lagOf(it))));
+    boolean isAble = isMajority(this::canCompare);
     if (isAble || ableTick < 0 || !core.servingLeader().equals(leader)) {
       leader = core.servingLeader();
       ableTick = tick;
     }
     return !isAble && (isSelf(leader.node()) || tick - ableTick >= electionTicks);
+  }
+
+  /**
+   * Returns whether the first answer should wait a little longer for a comparison. The others may
+   * have refused this release, and now vote with the previous one while they replay their logs.
+   */
+  private boolean awaitsStarts(long tick) {
+    if (!isUnchecked || !isMajority(it -> canCompare(it) || isStarting(it))) {
+      return false;
+    }
+    impatientTick = Math.min(impatientTick, tick + host.ticks().of(WAIT_FOR_STARTS));
+    return tick < impatientTick;
+  }
+
+  private boolean canCompare(NodeId member) {
+    return isSelf(member)
+        || (host.links().relays().reaches(member) && IN_STEP.contains(heard().lagOf(member)));
+  }
+
+  private boolean isStarting(NodeId member) {
+    Progress.Report report = heard().progress().get(member);
+    return report != null
+        && !report.progress().hasCaughtUp()
+        && host.links().relays().reaches(member);
   }
 
   private boolean isMajority(Predicate<NodeId> which) {
