@@ -312,6 +312,38 @@ class NewReleaseTest {
     assertThat(List.of(timeOfDeposit(2), timeOfDeposit(3))).containsOnly(usual);
   }
 
+  /** Calls member 2, which takes the fee, beside a member that starts and applies nothing. */
+  private CompletableFuture<Long> largeDepositBesideAStart() {
+    found(3);
+    cluster.kill(3);
+    start(1, new Account());
+    cluster.process(1).holdStateMachine(true);
+    start(2, new WithFee());
+    driver.advance(SETTLED);
+    return cluster.node(2).propose(LARGE, Duration.ofMinutes(2));
+  }
+
+  @Test
+  void theFirstAnswerWaitsForAReplicaThatIsStarting() {
+    CompletableFuture<Long> deposit = largeDepositBesideAStart();
+    driver.advance(SETTLED);
+    assertThat(deposit).isNotDone();
+
+    cluster.process(1).holdStateMachine(false);
+    driver.advance(SETTLED.multipliedBy(3));
+
+    assertThat(deposit).isCompletedExceptionally();
+  }
+
+  @Test
+  void aStartThatNeverEndsHoldsBackTheFirstAnswerOnlyForHalfAMinute() {
+    CompletableFuture<Long> deposit = largeDepositBesideAStart();
+
+    driver.advance(Duration.ofSeconds(35));
+
+    assertThat(deposit).isCompletedWithValue(LARGE);
+  }
+
   @Test
   void theNewMemberIsNotReadyBeforeItsFirstComparison() {
     found(3);
