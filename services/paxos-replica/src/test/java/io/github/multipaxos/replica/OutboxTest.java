@@ -13,6 +13,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.handle.NodeHandle;
+import io.github.multipaxos.replica.capacity.Stall;
 import io.github.multipaxos.replica.outbox.Outbox;
 import io.github.multipaxos.replica.outbox.Outboxes;
 import io.github.multipaxos.replica.transaction.Transactions;
@@ -238,7 +239,8 @@ class OutboxTest {
     CompletableFuture<List<NodeWarning>> first = new CompletableFuture<>();
     var outbox =
         new Outbox<Integer>(
-            new Outbox.Source("State.mails", "mails", () -> 0, () -> 1, new HashSet<>()),
+            new Outbox.Source(
+                "State.mails", "mails", () -> Stall.Steps.NONE, () -> 1, new HashSet<>()),
             new Outbox.Node<>(
                 () -> all,
                 () -> read,
@@ -330,7 +332,8 @@ class OutboxTest {
     Grant grant = new Term(new CompletableFuture<>());
 
     new Outbox<Integer>(
-            new Outbox.Source("State.mails", "mails", () -> 0, confirmedSlot::get, hashListeners),
+            new Outbox.Source(
+                "State.mails", "mails", () -> Stall.Steps.NONE, confirmedSlot::get, hashListeners),
             new Outbox.Node<>(
                 () -> later.headMap(later.lastKey()),
                 reader,
@@ -509,7 +512,8 @@ class OutboxTest {
     Grant term = new Term(new CompletableFuture<>());
     var outbox =
         new Outbox<Integer>(
-            new Outbox.Source("State.mails", "mails", () -> 0, () -> 1, new HashSet<>()),
+            new Outbox.Source(
+                "State.mails", "mails", () -> Stall.Steps.NONE, () -> 1, new HashSet<>()),
             new Outbox.Node<>(
                 () -> all,
                 () -> {
@@ -725,7 +729,7 @@ class OutboxTest {
         };
     var outbox =
         new Outbox<byte[]>(
-            new Outbox.Source("all", "all", () -> 0, () -> 1, new HashSet<>()),
+            new Outbox.Source("all", "all", () -> Stall.Steps.NONE, () -> 1, new HashSet<>()),
             new Outbox.Node<>(
                 () -> all,
                 () -> CompletableFuture.completedFuture(new Outbox.Version<>(all, 1)),

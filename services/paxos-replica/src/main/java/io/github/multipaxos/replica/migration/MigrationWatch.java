@@ -8,6 +8,7 @@ import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.codec.cbor.Schema;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.capacity.Stall;
 import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.table.store.NewerRowException;
 import io.github.multipaxos.wrapper.Capacity;
@@ -89,13 +90,17 @@ public final class MigrationWatch {
   private final Migrations migrations;
   private final Supplier<@Nullable Capacity> capacity;
   private final LongSupplier clock;
+
+  /** Gives the replicated time of the last request. */
+  private final LongSupplier timeMillis;
+
   private final Function<String, Schema.Part> tables;
   private final RareWarning hangs = new RareWarning(MigrationWatch.class);
   private final RareWarning failures = new RareWarning(MigrationWatch.class);
   private final Deque<Sample> samples = new ArrayDeque<>();
   private @Nullable Seen last;
   private long rows;
-  private long steps;
+  private long stepMillis;
   private long lastNanos;
   private long advancedNanos;
   private boolean isRunning;
@@ -106,9 +111,11 @@ public final class MigrationWatch {
       Migrations migrations,
       Supplier<@Nullable Capacity> capacity,
       LongSupplier clock,
+      LongSupplier timeMillis,
       Function<String, Schema.Part> tables) {
     this.tables = tables;
     this.clock = clock;
+    this.timeMillis = timeMillis;
     this.migrations = migrations;
     this.capacity = capacity;
   }
@@ -132,7 +139,7 @@ public final class MigrationWatch {
     boolean isFirst = samples.isEmpty();
     last = seen;
     rows += seen.rows;
-    steps++;
+    stepMillis = at.timeMillis();
     lastNanos = nanos();
     advancedNanos = seen.rows > 0 ? lastNanos : advancedNanos;
     if (isFirst || at.timeMillis() - samples.getLast().millis >= SAMPLE_MILLIS) {
@@ -154,9 +161,8 @@ public final class MigrationWatch {
     }
   }
 
-  /** Returns how many steps this replica has applied. */
-  synchronized long steps() {
-    return steps;
+  synchronized Stall.Steps steps() {
+    return new Stall.Steps(stepMillis, timeMillis.getAsLong());
   }
 
   /** Returns the last step that this replica has applied, if that belongs to a migration. */

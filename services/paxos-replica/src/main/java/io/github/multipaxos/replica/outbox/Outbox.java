@@ -54,14 +54,14 @@ public final class Outbox<V> implements SteppedTask {
   /**
    * What the state machine knows about the table.
    *
-   * @param removals counts the removals of delivered rows that this replica has applied
+   * @param removals tells when this replica last applied a removal of delivered rows
    * @param confirmedSlot the last slot at which a majority of the replicas had the same state
    * @param hashListeners are called with each slot that will be compared, while its state is live
    */
   public record Source(
       String name,
       String storedName,
-      LongSupplier removals,
+      Supplier<Stall.Steps> removals,
       LongSupplier confirmedSlot,
       Set<LongConsumer> hashListeners) {}
 
@@ -358,8 +358,7 @@ public final class Outbox<V> implements SteppedTask {
    */
   Optional<NodeWarning> warning(boolean hasRows, boolean leads, boolean isBehind) {
     Wait current = call;
-    boolean isLate =
-        stall.hasLasted(hasRows || isBehind, leads, isBehind, source.removals.getAsLong());
+    boolean isLate = stall.hasLasted(hasRows || isBehind, leads, isBehind, source.removals.get());
     // Rows wait before the call begins, so a call that took most of their minute is the cause.
     long patience = isLate ? HANGS_AFTER.toNanos() / 2 : HANGS_AFTER.toNanos();
     String why =

@@ -1,9 +1,9 @@
 package io.github.multipaxos.replica.outbox;
 
 import io.github.multipaxos.codec.cbor.Schema;
+import io.github.multipaxos.replica.capacity.Stall;
 import io.github.multipaxos.table.store.Store;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,12 +15,12 @@ public final class OutboxTables<S> {
 
   private final Schema<S> schema;
   private final Store<S> store;
-  private final Map<String, Long> removals;
+  private final Function<String, Stall.Steps> removals;
   private final AtomicLong confirmedSlot = new AtomicLong();
   private final Set<LongConsumer> hashListeners = new CopyOnWriteArraySet<>();
 
-  /** Takes the numbers of the applied removals, by the stored names of their tables. */
-  public OutboxTables(Schema<S> schema, Store<S> store, Map<String, Long> removals) {
+  /** Takes the times of the applied removals, by the stored names of their tables. */
+  public OutboxTables(Schema<S> schema, Store<S> store, Function<String, Stall.Steps> removals) {
     this.removals = removals;
     this.schema = schema;
     this.store = store;
@@ -36,7 +36,7 @@ public final class OutboxTables<S> {
     }
     String name = store.nameOf(table).orElseThrow();
     return new Outbox.Source(
-        place, name, () -> removals.getOrDefault(name, 0L), confirmedSlot::get, hashListeners);
+        place, name, () -> removals.apply(name), confirmedSlot::get, hashListeners);
   }
 
   @SuppressWarnings("ReferenceEquality") // empty components are equal

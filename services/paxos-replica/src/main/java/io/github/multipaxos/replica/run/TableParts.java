@@ -2,6 +2,7 @@ package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.capacity.Stall;
 import io.github.multipaxos.replica.capacity.TableGauge;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.migration.StepTrial;
@@ -44,7 +45,11 @@ public final class TableParts<S, C> {
     runner = new TableRunner<>(machine, types, queries, timed);
     outboxes =
         new OutboxTables<>(
-            Objects.requireNonNull(types.tables()), transactions.store(), transactions.removals);
+            Objects.requireNonNull(types.tables()),
+            transactions.store(),
+            name ->
+                new Stall.Steps(
+                    transactions.removals.getOrDefault(name, 0L), transactions.timeMillis()));
     sampler = new TableSampler(transactions, digest, runner.migrationWatch(), outboxes);
   }
 

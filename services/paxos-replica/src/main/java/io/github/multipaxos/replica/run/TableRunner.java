@@ -70,7 +70,11 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     this.transactions = Transactions.of(machine);
     this.migrationWatch =
         new MigrationWatch(
-            transactions.migrations(), this::capacity, this::nanos, transactions::part);
+            transactions.migrations(),
+            this::capacity,
+            this::nanos,
+            transactions::timeMillis,
+            transactions::part);
     this.timerTurns = new TimerTurns(transactions, this::nanos, this::isFull);
     this.stepTrial = new StepTrial(transactions.migrations(), transactions.calls(), this::nanos);
     this.likelyKeys = transactions.store().newLikelyKeys();

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -69,8 +70,10 @@ public final class Transactions<S> {
     }
   }
 
-  /** How many removals each outbox has had in this process. Read by any thread. */
+  /** The replicated time of each outbox's last removal in this process. Read by any thread. */
   public final Map<String, Long> removals = new ConcurrentHashMap<>();
+
+  private final AtomicLong timeMillis = new AtomicLong();
 
   private final MachineBase<S, ?, ?> machine;
   private final Schema<S> schema;
@@ -308,8 +311,13 @@ public final class Transactions<S> {
       store.begin(/* mayWrite= */ true);
       outbox.headMap(removal.lastKey(), true).clear();
       store.commit();
-      removals.merge(removal.table(), 1L, Long::sum);
+      removals.put(removal.table(), timeMillis());
     }
+  }
+
+  /** Returns the replicated time of the last request. Called by any thread. */
+  public long timeMillis() {
+    return timeMillis.get();
   }
 
   public long nextDeadlineMillis() {
@@ -323,6 +331,7 @@ public final class Transactions<S> {
       throw new IllegalStateException(
           "the library fires the timers before each command; remove the call of onTime()");
     }
+    timeMillis.setRelease(at.timeMillis());
     firing.run(at, calls.isRerunDue());
     warnings.afterTimers(firing.hasLeftTimers(), at);
     stalled.forgetAdvanced(at);
