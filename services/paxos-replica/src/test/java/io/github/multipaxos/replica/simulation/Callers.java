@@ -107,9 +107,7 @@ final class Callers {
     if (!urgentCalls.add(node.id)) {
       return;
     }
-    Stream.of(its.busy, its.idle)
-        .flatMap(it -> it.session().id().stream())
-        .forEach(it -> cluster.rates.onSession(it, node));
+    Stream.of(its.busy, its.idle).forEach(it -> cluster.rates.onSession(it.session(), node));
     long began = cluster.nanos();
     NodeProcess process = node.process;
     var _ =

@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica.simulation;
 
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.session.SessionId;
 import java.time.Duration;
@@ -34,7 +35,15 @@ final class Rates {
 
   private record Step(long nanos, Node member, long costNanos) {}
 
-  private record Owner(Node member, NodeProcess process) {}
+  private record Owner(Node member, NodeProcess process, ClientSession<?, ?> session) {
+
+    /**
+     * A client does that in a long outage, and its session then expires when the service is back.
+     */
+    boolean hasGivenUp() {
+      return session.end().filter(it -> it.getMessage().contains("grace period")).isPresent();
+    }
+  }
 
   private final Cluster cluster;
   private final Deque<Request> sent = new ArrayDeque<>();
@@ -76,8 +85,10 @@ final class Rates {
   }
 
   /** Notes a session whose client lives as long as its process. */
-  void onSession(SessionId session, Node member) {
-    sessions.putIfAbsent(session, new Owner(member, member.process));
+  void onSession(ClientSession<?, ?> session, Node member) {
+    session
+        .id()
+        .ifPresent(it -> sessions.putIfAbsent(it, new Owner(member, member.process, session)));
   }
 
   /** Notes a fault of all members, such as a step of their clocks. */
@@ -113,6 +124,7 @@ final class Rates {
     if (expired.add(session) // Each member applies the expiry, and only the first tells its time.
         && owner != null
         && owner.process.isAlive()
+        && !owner.hasGivenUp()
         && isOwedSince(owner.member, cluster.nanos() - WINDOW)) {
       violate("the session " + session + " of a live client on " + owner.member + " has expired");
     }
