@@ -60,6 +60,7 @@ final class Probation {
   private long countedSlot = Long.MAX_VALUE;
   private long lastTick = Long.MAX_VALUE;
   private long impatientTick = Long.MAX_VALUE;
+  private long firstPassedSlot = Long.MAX_VALUE;
   private Ballot leader = Ballot.NONE;
   private long ableTick = -1;
   private long agreedSlot;
@@ -136,6 +137,11 @@ final class Probation {
     boolean passes =
         dispute.isOpen()
             || (isAlone && hasCaughtUp && !leader.equals(Ballot.NONE) && !awaitsStarts(tick));
+    if (passes) {
+      // Once it has served without a comparison, it must not stop for a later start.
+      firstPassedSlot = Math.min(firstPassedSlot, core.chosenThrough());
+      impatientTick = core.chosenThrough() > firstPassedSlot ? 0 : impatientTick;
+    }
     boolean isReplayed = !applier.isRestoring() && applier.appliedThrough() >= core.chosenThrough();
     answers.allow(
         passes ? HeldAnswers.ALL : comparedSlot,
@@ -185,7 +191,7 @@ final class Probation {
    * have refused this release, and now vote with the previous one while they replay their logs.
    */
   private boolean awaitsStarts(long tick) {
-    if (!isUnchecked || !isMajority(it -> canCompare(it) || isStarting(it))) {
+    if (comparedSlot != HeldAnswers.NONE || !isMajority(it -> canCompare(it) || isStarting(it))) {
       return false;
     }
     impatientTick = Math.min(impatientTick, tick + host.ticks().of(WAIT_FOR_STARTS));

@@ -345,6 +345,20 @@ class NewReleaseTest {
   }
 
   @Test
+  void aMemberThatHasAnsweredAloneDoesNotWaitForALaterStart() {
+    foundWithWitness();
+    cluster.kill(1);
+    upgrade(2);
+    driver.await(cluster.node(2).propose(1L));
+
+    start(1, new Account());
+    cluster.process(1).holdStateMachine(true);
+    driver.advance(SETTLED);
+
+    assertThat(timeOfDeposit(2)).isLessThan(ROUND_TRIP.multipliedBy(10));
+  }
+
+  @Test
   void theNewMemberIsNotReadyBeforeItsFirstComparison() {
     found(3);
     cluster.kill(3);
