@@ -35,6 +35,11 @@ final class SlowMemberWarnings {
   private final Map<NodeId, LagTrend> trends = new TreeMap<>();
   private final Map<NodeId, Spell> spells = new TreeMap<>();
 
+  /** When the spells were last followed, and when this node last came back from a pause. */
+  private long followedNanos;
+
+  private long resumedNanos;
+
   SlowMemberWarnings(NodeId self, Pacer pacer, long unitNanos) {
     this.self = self;
     this.pacer = pacer;
@@ -92,7 +97,13 @@ final class SlowMemberWarnings {
   }
 
   private void followSpells(long now) {
-    spells.values().removeIf(it -> now - it.latestNanos > PAUSE_UNITS * unitNanos);
+    // This node cannot know whether the pacing went on during a pause of its own.
+    resumedNanos = spells.isEmpty() || now - followedNanos > unitNanos ? now : resumedNanos;
+    followedNanos = now;
+    spells
+        .values()
+        .removeIf(
+            it -> Math.min(now - it.latestNanos, now - resumedNanos) > PAUSE_UNITS * unitNanos);
     pacer
         .claim()
         .ifPresent(

@@ -275,6 +275,25 @@ class PacingTest {
     assertThat(pacersDuring(10)).isEmpty();
   }
 
+  @Test
+  void aLeaderThatWasPausedAsAFollowerStillWarnsAfterAMinuteOfPacing() {
+    members.start(20, 20, 20);
+    members.write(1, 30);
+    members.pass(5);
+    members.restart(3, 2); // This start gets no turn, and leaves a long log to replay.
+    members.pass(85);
+    members.restart(3, 12);
+    members.pass(25);
+
+    cluster.process(2).pause();
+    members.pass(15);
+    cluster.process(2).resume();
+    members.pass(30);
+    cluster.driver().elect(2);
+
+    assertThat(warnings(NodeWarning.WRITERS_PACED)).hasSize(1);
+  }
+
   /** Lets node 3 fall behind at half of the others' speed, and restarts it at another. */
   private OpenLoad restartAfterFallingBehind(int newSpeed) {
     members.start(20, 20, 10);
