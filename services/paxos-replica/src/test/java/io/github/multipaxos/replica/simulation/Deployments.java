@@ -267,7 +267,12 @@ final class Deployments {
       install(node, before);
     }
     for (Node node : nodes) {
-      hands.waitFor(60, () -> node.failure != null || cluster.isReady(node));
+      BooleanSupplier hasResult = () -> node.failure != null || cluster.isReady(node);
+      if (!hands.waitFor(60, hasResult)) { // A long replay is no reason to delete anything.
+        hands.await(
+            node + " to end its replay",
+            () -> hasResult.getAsBoolean() || cluster.shows(NodeWarning.STATE_DISPUTED));
+      }
       if (hands.waitFor(CANARY_SECONDS, () -> node.failure != null) || !cluster.isReady(node)) {
         cluster.story.tell("the operator deletes snapshots", node);
         hands.restart(
