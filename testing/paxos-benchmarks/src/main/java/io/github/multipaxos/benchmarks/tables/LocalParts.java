@@ -109,8 +109,8 @@ record LocalParts(Site site, Report report, Progress progress, int repeat, int o
     for (ReplicaProcess process : List.of(tenth, whole)) {
       loadClasses(process);
     }
-    long tenthHeap = call(tenth, Line.of("fill").with("rows", rows / 10)).number("heap");
-    long wholeHeap = call(whole, Line.of("fill").with("rows", rows)).number("heap");
+    long tenthHeap = call(tenth, Line.of("fill").with("rows", rows / 10)).number("table");
+    long wholeHeap = call(whole, Line.of("fill").with("rows", rows)).number("table");
     report.add(size + "heap, MB", wholeHeap / 1e6, against, tenthHeap / 1e6);
     for (int i = 0; i < 10; i++) { // Both processes warm up with the same number of rows.
       call(tenth, Line.of("save"));
