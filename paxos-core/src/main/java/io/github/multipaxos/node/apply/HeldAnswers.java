@@ -29,6 +29,7 @@ public final class HeldAnswers {
   private volatile long awaitedSlot;
   private volatile long hashNanos;
   private volatile boolean isDue;
+  private volatile boolean hasPassed;
   private long largeBytes;
 
   private record Result(long slot, int largeBytes, BooleanSupplier isPending, Runnable answer) {}
@@ -63,7 +64,24 @@ public final class HeldAnswers {
   }
 
   boolean holdsResult(long slot) {
-    return slot > limit || !results.isEmpty();
+    return noteUnless(slot > limit || !results.isEmpty());
+  }
+
+  private boolean noteUnless(boolean holds) {
+    if (!holds && !hasPassed) {
+      hasPassed = true;
+    }
+    return holds;
+  }
+
+  /** Returns whether a result has passed, or a read that is not local. Called by any thread. */
+  public boolean hasPassed() {
+    return hasPassed;
+  }
+
+  /** Lets {@link #hasPassed} count from now on. Called by any thread. */
+  public void forgetPassed() {
+    hasPassed = false;
   }
 
   /** Adds an answer, or the loss of its result if the bytes of that large result do not fit. */
@@ -78,7 +96,7 @@ public final class HeldAnswers {
   }
 
   boolean holdsRead(long slot, boolean isLocal) {
-    return !shows(isLocal ? localLimit : limit, slot);
+    return isLocal ? !shows(localLimit, slot) : noteUnless(!shows(limit, slot));
   }
 
   /** Adds a read as in {@link HeldReads#add}, which is due after a slot. */
@@ -132,6 +150,9 @@ public final class HeldAnswers {
   void release(long slot, LongConsumer events) {
     isDue = false; // A limit that is set from now on makes it due again.
     long through = limit;
+    if (through == ALL && !(results.isEmpty() && reads.isEmpty())) {
+      hasPassed = true;
+    }
     events.accept(through);
     while (!results.isEmpty() && results.element().slot <= through) {
       largeBytes -= results.element().largeBytes;

@@ -59,8 +59,8 @@ final class Probation {
   private long caughtUpSlot = Long.MAX_VALUE;
   private long countedSlot = Long.MAX_VALUE;
   private long lastTick = Long.MAX_VALUE;
-  private long impatientTick = Long.MAX_VALUE;
-  private long firstPassedSlot = Long.MAX_VALUE;
+  private long steppedTick;
+  private long patienceTicks;
   private Ballot leader = Ballot.NONE;
   private long ableTick = -1;
   private long agreedSlot;
@@ -86,6 +86,7 @@ final class Probation {
     this.facts = settings.isWitness() || isStandIn ? null : host.log().facts().orElse(null);
     this.release = ReleaseId.of(settings);
     this.electionTicks = host.ticks().of(settings.config().electionTimeout());
+    this.patienceTicks = host.ticks().of(WAIT_FOR_STARTS);
 
     if (facts == null || facts.get(FACT).filter(it -> Arrays.equals(it, fact())).isPresent()) {
       isOver = true;
@@ -137,10 +138,9 @@ final class Probation {
     boolean passes =
         dispute.isOpen()
             || (isAlone && hasCaughtUp && !leader.equals(Ballot.NONE) && !awaitsStarts(tick));
-    if (passes) {
-      // Once it has served without a comparison, it must not stop for a later start.
-      firstPassedSlot = Math.min(firstPassedSlot, core.chosenThrough());
-      impatientTick = core.chosenThrough() > firstPassedSlot ? 0 : impatientTick;
+    steppedTick = tick;
+    if (dispute.isOpen()) {
+      answers.forgetPassed();
     }
     boolean isReplayed = !applier.isRestoring() && applier.appliedThrough() >= core.chosenThrough();
     answers.allow(
@@ -188,14 +188,23 @@ final class Probation {
 
   /**
    * Returns whether the first answer should wait a little longer for a comparison. The others may
-   * have refused this release, and now vote with the previous one while they replay their logs.
+   * have refused this release and stopped, or now vote with the previous one while they replay
+   * their logs. A member that has served must not stop for a later start.
    */
   private boolean awaitsStarts(long tick) {
-    if (comparedSlot != HeldAnswers.NONE || !isMajority(it -> canCompare(it) || isStarting(it))) {
+    if (comparedSlot != HeldAnswers.NONE
+        || answers.hasPassed()
+        || (reachesQuorum() && !isMajority(it -> canCompare(it) || isStarting(it)))) {
       return false;
     }
-    impatientTick = Math.min(impatientTick, tick + host.ticks().of(WAIT_FOR_STARTS));
-    return tick < impatientTick;
+    patienceTicks -= tick - steppedTick; // The time without a leader does not count.
+    return patienceTicks > 0;
+  }
+
+  private boolean reachesQuorum() {
+    Set<NodeId> voters = new TreeSet<>(core.membership().voters());
+    voters.removeIf(it -> !isSelf(it) && !host.links().relays().reaches(it));
+    return core.membership().isAcceptQuorum(voters);
   }
 
   private boolean canCompare(NodeId member) {

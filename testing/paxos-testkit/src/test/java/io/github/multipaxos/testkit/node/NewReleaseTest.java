@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule L21: what callers see of a member whose release has changed. */
 class NewReleaseTest {
@@ -345,11 +347,41 @@ class NewReleaseTest {
   }
 
   @Test
-  void aMemberThatHasAnsweredAloneDoesNotWaitForALaterStart() {
+  void theFirstAnswerWaitsThroughTheStopOfTheOthersAndTheirRollback() {
+    CompletableFuture<Long> deposit = largeDepositBesideAStart();
+    driver.advance(SETTLED);
+
+    cluster.kill(1);
+    driver.advance(Duration.ofMinutes(1));
+    assertThat(deposit).isNotCompleted();
+    start(1, new Account());
+    cluster.process(1).holdStateMachine(true);
+    driver.advance(SETTLED.multipliedBy(2));
+
+    assertThat(deposit).isNotCompleted();
+    assertThat(cluster.node(2).details().health().isReady()).isFalse();
+  }
+
+  @Test
+  void aLeaderThatHasLostItsQuorumDoesNotGiveTheFirstAnswer() {
+    CompletableFuture<Long> deposit = largeDepositBesideAStart();
+    driver.await(() -> accounts.get(2).balance == 109);
+    assertThat(cluster.leader()).isEqualTo(2);
+
+    cluster.kill(1);
+    driver.advance(SETTLED);
+
+    assertThat(deposit).isNotCompleted();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMemberThatHasAnsweredAloneDoesNotWaitForALaterStart(boolean hasOnlyRead) {
     foundWithWitness();
     cluster.kill(1);
     upgrade(2);
-    driver.await(cluster.node(2).propose(1L));
+    driver.advance(SETTLED);
+    driver.await(hasOnlyRead ? read(2, Consistency.LINEARIZABLE) : cluster.node(2).propose(1L));
 
     start(1, new Account());
     cluster.process(1).holdStateMachine(true);
