@@ -26,8 +26,15 @@ final class SlowMemberWarnings {
   /** A member that a majority needs catches up again and again, which ends no spell. */
   private static final int PAUSE_UNITS = 10;
 
-  /** A time in which a member has paced without a long pause, and its latest claim. */
-  private record Spell(long beganNanos, long latestNanos, Pacer.Claim claim) {}
+  /** A longer time between two readings is a pause of this node, whatever the heartbeat is. */
+  private static final int READING_UNITS = 2;
+
+  /**
+   * A time in which a member has paced without a long pause, and its latest claim.
+   *
+   * @param watchedNanos what {@link #watchedNanos} was at that claim
+   */
+  private record Spell(long beganNanos, long latestNanos, long watchedNanos, Pacer.Claim claim) {}
 
   private final NodeId self;
   private final Pacer pacer;
@@ -35,10 +42,10 @@ final class SlowMemberWarnings {
   private final Map<NodeId, LagTrend> trends = new TreeMap<>();
   private final Map<NodeId, Spell> spells = new TreeMap<>();
 
-  /** When the spells were last followed, and when this node last came back from a pause. */
   private long followedNanos;
 
-  private long resumedNanos;
+  /** A clock that stands still in the pauses of this node, in which the pacing may have gone on. */
+  private long watchedNanos;
 
   SlowMemberWarnings(NodeId self, Pacer pacer, long unitNanos) {
     this.self = self;
@@ -97,21 +104,17 @@ final class SlowMemberWarnings {
   }
 
   private void followSpells(long now) {
-    // This node cannot know whether the pacing went on during a pause of its own.
-    resumedNanos = spells.isEmpty() || now - followedNanos > unitNanos ? now : resumedNanos;
+    watchedNanos += Math.clamp(now - followedNanos, 0, READING_UNITS * unitNanos);
     followedNanos = now;
-    spells
-        .values()
-        .removeIf(
-            it -> Math.min(now - it.latestNanos, now - resumedNanos) > PAUSE_UNITS * unitNanos);
+    spells.values().removeIf(it -> watchedNanos - it.watchedNanos > PAUSE_UNITS * unitNanos);
     pacer
         .claim()
         .ifPresent(
             claim ->
                 spells.merge(
                     claim.member(),
-                    new Spell(now, now, claim),
-                    (earlier, any) -> new Spell(earlier.beganNanos, now, claim)));
+                    new Spell(now, now, watchedNanos, claim),
+                    (earlier, any) -> new Spell(earlier.beganNanos, now, watchedNanos, claim)));
   }
 
   private String describe(NodeId member, boolean joins, LagTrend trend, long now) {

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Event;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -292,6 +294,30 @@ class PacingTest {
     cluster.driver().elect(2);
 
     assertThat(warnings(NodeWarning.WRITERS_PACED)).hasSize(1);
+  }
+
+  @Test
+  void endsTheWarningOfALongPacingWithASlowHeartbeatToo() {
+    var slow =
+        new UnequalMembers(
+            3, PaxosConfig.builder().heartbeat(ofSeconds(1)).electionTimeout(ofSeconds(3)).build());
+    BooleanSupplier warns =
+        () ->
+            slow.details(slow.cluster.leader()).warnings().stream()
+                .anyMatch(it -> it.code().equals(NodeWarning.WRITERS_PACED));
+    slow.start(20, 20, 20);
+    slow.write(1, 30);
+    slow.pass(5);
+    slow.restart(3, 2); // This start gets no turn, and leaves a long log to replay.
+    slow.pass(130);
+    slow.restart(3, 12);
+    slow.pass(110);
+    assertThat(warns.getAsBoolean()).isTrue();
+
+    slow.setSpeed(3, 1000);
+    slow.pass(60);
+
+    assertThat(warns.getAsBoolean()).isFalse();
   }
 
   /** Lets node 3 fall behind at half of the others' speed, and restarts it at another. */

@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeEvent;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.testkit.Stateless;
@@ -28,7 +29,14 @@ final class UnequalMembers {
 
   private final long[] applyNanos = new long[8];
 
+  private final PaxosConfig config;
+
   UnequalMembers(int founders) {
+    this(founders, PaxosConfig.defaults());
+  }
+
+  UnequalMembers(int founders, PaxosConfig config) {
+    this.config = config;
     cluster = new DrivenCluster<>(founders, this::builder);
     cluster.delays().roundTrips(5, ofMillis(2)).syncs(5, ofMillis(1));
   }
@@ -42,6 +50,7 @@ final class UnequalMembers {
           return command;
         };
     return PaxosNode.builder(machine, Codec.longs())
+        .config(config)
         .listener(
             event -> {
               if (event instanceof NodeEvent.RoleChanged it && it.role() == Role.LEADER) {
