@@ -14,7 +14,8 @@ public final class Stall {
    * Times of the replicated clock.
    *
    * @param lastMillis that of the last step of the work that this replica has applied; 0 for none
-   * @param nowMillis that of the last request that it has applied
+   * @param nowMillis that of the last request that it has applied. In a quiet cluster that is long
+   *     ago, so a follower that leads just after its replay can warn up to a minute late
    */
   public record Steps(long lastMillis, long nowMillis) {
     public static final Steps NONE = new Steps(0, 0);
