@@ -240,7 +240,7 @@ final class MeteredShop implements Meter {
     slot = 0;
     undoBytes = 0;
     checkHeap();
-    if (member.isHealthySince(cluster.nanos())) {
+    if (!hasExhaustedHeap && member.isHealthySince(cluster.nanos())) {
       cluster.onAccepted(member, heap.tableBytes());
     }
   }
