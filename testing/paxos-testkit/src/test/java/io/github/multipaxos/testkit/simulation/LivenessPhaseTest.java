@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class LivenessPhaseTest {
 
   /** The search goes on beyond this seed only if a change of the simulator has moved the hit. */
-  private static final long KNOWN_HIT = 78076;
+  private static final long KNOWN_HIT = 78180;
 
   private static final Faults FAULTS =
       Faults.none()
