@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  * The health of a node, for liveness and readiness probes and for operators.
  *
  * <p><b>Live</b> means that the node is running and processing events; restart a process that is
- * not live. A failure of another node never affects this node's liveness, because restarting this
- * node would not fix it.
+ * not live. A node is not live either if its restore of a fetched snapshot hangs: it has read
+ * nothing for 20 minutes and for four times as long as it had been reading, or the restore of its
+ * store on disk has lasted a day. A failure of another node never affects this node's liveness,
+ * because restarting this node would not fix it.
  *
  * <p><b>Ready</b> means that the node answers clients: it knows a leader that gets its proposals
  * chosen, is behind by no more than a quarter of {@link PaxosConfig#operationTimeout}, and can

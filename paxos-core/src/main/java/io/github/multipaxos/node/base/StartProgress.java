@@ -2,11 +2,12 @@ package io.github.multipaxos.node.base;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
  * How far the start of a node is, for those who look before the start returns the node (rule E15).
- * Written by the thread that starts the node, and read by any. Thread-safe.
+ * It later follows each restore of a fetched snapshot in the same way. Thread-safe.
  */
 public final class StartProgress {
 
@@ -22,6 +23,7 @@ public final class StartProgress {
   private enum Step {
     OPENING,
     WAITING,
+    UNPACKING,
     READING,
     ENDED
   }
@@ -31,6 +33,8 @@ public final class StartProgress {
   private String cluster = "";
   private int node;
   private Step step = Step.OPENING;
+  private boolean hasEnded;
+  private boolean isReplacing;
   private long stepNanos;
   private long progressNanos;
   private long slot;
@@ -52,6 +56,7 @@ public final class StartProgress {
   public synchronized void begin(String clusterName, int id) {
     cluster = clusterName;
     node = id;
+    hasEnded = false;
     enter(Step.OPENING);
   }
 
@@ -65,12 +70,10 @@ public final class StartProgress {
 
   /** Notes that the state machine begins to read so many bytes; 0 if that is unknown. */
   public synchronized void onRestore(long snapshotSlot, long bytes) {
-    if (step != Step.ENDED) { // a later restore is that of a fetched snapshot
-      slot = snapshotSlot;
-      totalBytes = bytes;
-      readBytes = 0;
-      enter(Step.READING);
-    }
+    slot = snapshotSlot;
+    totalBytes = bytes;
+    readBytes = 0;
+    enter(Step.READING);
   }
 
   /** Notes that the state machine has read more bytes. */
@@ -82,8 +85,32 @@ public final class StartProgress {
   }
 
   /** Notes that the start has returned the node. */
-  public void end() {
-    enter(Step.ENDED);
+  public synchronized void end() {
+    hasEnded = true;
+    if (!isReplacing) {
+      enter(Step.ENDED);
+    }
+  }
+
+  /** Notes that a snapshot begins to replace the whole state, including a store on disk. */
+  public synchronized void beginReplacing() {
+    isReplacing = true;
+    if (hasEnded) {
+      enter(Step.UNPACKING);
+    }
+  }
+
+  /** Notes that the work of {@link #beginReplacing} has succeeded or failed. */
+  public synchronized void endReplacing() {
+    isReplacing = false;
+    if (hasEnded) {
+      enter(Step.ENDED);
+    }
+  }
+
+  /** Returns a sentence about a restore that replaces the state and hangs; empty if none does. */
+  public synchronized Optional<String> hungReplacement() {
+    return isReplacing && isHung() ? Optional.of(describe()) : Optional.empty();
   }
 
   private synchronized void enter(Step next) {
@@ -121,6 +148,7 @@ public final class StartProgress {
         switch (step) {
           case OPENING -> "this node is starting, and opens its log and its snapshot";
           case WAITING -> "this node waits for its turn to restore its snapshot";
+          case UNPACKING -> "this node restores the files of a snapshot";
           case READING -> "this node restores its snapshot of slot " + slot + ": " + share();
           case ENDED -> "this node has started, and waits for the rest of its application";
         };

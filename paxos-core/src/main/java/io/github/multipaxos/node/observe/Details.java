@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.observe;
 
 import io.github.multipaxos.NodeDetails;
+import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
@@ -24,6 +25,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The {@link NodeDetails} of a node, which add to its {@link NodeStatus} what takes longer to
@@ -41,6 +43,7 @@ public final class Details implements NodeDetails {
   private final SortedSet<NodeId> erasing;
   private final Lagging lagging;
   private final SortedMap<NodeId, Long> snapshotSlots;
+  private final Optional<String> hungRestore;
 
   private record Lagging(SortedSet<NodeId> members, Optional<NodeId> pacing) {}
 
@@ -60,7 +63,9 @@ public final class Details implements NodeDetails {
       StateStatistics statistics,
       SortedSet<NodeId> erasing,
       Lagging lagging,
-      SortedMap<NodeId, Long> snapshotSlots) {
+      SortedMap<NodeId, Long> snapshotSlots,
+      Optional<String> hungRestore) {
+    this.hungRestore = hungRestore;
     this.snapshotSlots = snapshotSlots;
     this.lagging = lagging;
     this.statistics = statistics;
@@ -95,31 +100,72 @@ public final class Details implements NodeDetails {
         Collections.emptySortedSet(),
         new Lagging(Collections.emptySortedSet(), Optional.empty()),
         Collections.unmodifiableSortedMap(
-            new TreeMap<>(Map.of(status.identity().node(), status.snapshotSlot()))));
+            new TreeMap<>(Map.of(status.identity().node(), status.snapshotSlot()))),
+        Optional.empty());
   }
 
   /** Returns a copy with another {@link #lag}. */
   public Details withLag(Duration lag) {
     return new Details(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        delays,
+        statistics,
+        erasing,
+        lagging,
+        snapshotSlots,
+        hungRestore);
   }
 
   /** Returns a copy with another {@link #stall}. */
   public Details withStall(Duration stall) {
     return new Details(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        delays,
+        statistics,
+        erasing,
+        lagging,
+        snapshotSlots,
+        hungRestore);
   }
 
   /** Returns a copy with other {@link #warnings}. */
   public Details withWarnings(List<NodeWarning> warnings) {
     return new Details(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        delays,
+        statistics,
+        erasing,
+        lagging,
+        snapshotSlots,
+        hungRestore);
   }
 
   /** Returns a copy with other {@link #skippedCommands}. */
   public Details withSkippedCommands(List<SkippedCommand> skipped) {
     return new Details(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        delays,
+        statistics,
+        erasing,
+        lagging,
+        snapshotSlots,
+        hungRestore);
   }
 
   /**
@@ -139,13 +185,33 @@ public final class Details implements NodeDetails {
             Collections.unmodifiableSortedSet(new TreeSet<>(slow)),
             Set.copyOf(unheard));
     return new Details(
-        status, lag, stall, warnings, skipped, copied, statistics, erasing, lagging, snapshotSlots);
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        copied,
+        statistics,
+        erasing,
+        lagging,
+        snapshotSlots,
+        hungRestore);
   }
 
   /** Returns a copy with other {@link #statistics}. */
   public Details withStatistics(StateStatistics statistics) {
     return new Details(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        delays,
+        statistics,
+        erasing,
+        lagging,
+        snapshotSlots,
+        hungRestore);
   }
 
   @Override
@@ -157,7 +223,17 @@ public final class Details implements NodeDetails {
   public Details withErasing(Set<NodeId> members) {
     SortedSet<NodeId> copied = Collections.unmodifiableSortedSet(new TreeSet<>(members));
     return new Details(
-        status, lag, stall, warnings, skipped, delays, statistics, copied, lagging, snapshotSlots);
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        delays,
+        statistics,
+        copied,
+        lagging,
+        snapshotSlots,
+        hungRestore);
   }
 
   @Override
@@ -206,7 +282,17 @@ public final class Details implements NodeDetails {
   public Details withLagging(Set<NodeId> members, Optional<NodeId> pacing) {
     Lagging copied = new Lagging(Collections.unmodifiableSortedSet(new TreeSet<>(members)), pacing);
     return new Details(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, copied, snapshotSlots);
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        delays,
+        statistics,
+        erasing,
+        copied,
+        snapshotSlots,
+        hungRestore);
   }
 
   @Override
@@ -223,12 +309,47 @@ public final class Details implements NodeDetails {
   public Details withSnapshotSlots(Map<NodeId, Long> slots) {
     SortedMap<NodeId, Long> copied = Collections.unmodifiableSortedMap(new TreeMap<>(slots));
     return new Details(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, copied);
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        delays,
+        statistics,
+        erasing,
+        lagging,
+        copied,
+        hungRestore);
   }
 
   @Override
   public SortedMap<NodeId, Long> snapshotSlots() {
     return snapshotSlots;
+  }
+
+  /** Returns a copy whose {@link #health} is not live if there is a sentence about a restore. */
+  public Details withHungRestore(Optional<String> hungRestore) {
+    return new Details(
+        status,
+        lag,
+        stall,
+        warnings,
+        skipped,
+        delays,
+        statistics,
+        erasing,
+        lagging,
+        snapshotSlots,
+        hungRestore);
+  }
+
+  @Override
+  public NodeHealth health() {
+    NodeHealth health = NodeDetails.super.health();
+    return hungRestore
+        .map(it -> Stream.concat(Stream.of(it), health.reasons().stream()).toList())
+        .map(reasons -> new NodeHealth(false, false, reasons))
+        .orElse(health);
   }
 
   @Override

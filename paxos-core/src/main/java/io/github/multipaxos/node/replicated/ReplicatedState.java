@@ -611,6 +611,11 @@ public final class ReplicatedState<C, R> {
     guards.kind().onReached(slot);
   }
 
+  /** Returns a sentence about a call of {@link #restore} that hangs. Called by any thread. */
+  public Optional<String> hungRestore() {
+    return reader.hungRead();
+  }
+
   /** Closes the snapshot of a restore that was begun, if there is one. */
   public void abandonRestore() {
     if (begun != null) {

@@ -76,6 +76,7 @@ final class SnapshotReader {
       InputStream in, long bytes, @Nullable Path files, ClusterConfiguration configuration)
       throws StateMachineFailure, ShortageException {
     boolean isTouched = false;
+    start.beginReplacing();
     try (in) {
       OpenedSnapshot snapshot = OpenedSnapshot.of(in);
       requireStore(snapshot);
@@ -109,6 +110,8 @@ final class SnapshotReader {
         throw shortage;
       }
       throw failure(e);
+    } finally {
+      start.endReplacing();
     }
   }
 
@@ -142,6 +145,11 @@ final class SnapshotReader {
     } catch (Throwable e) {
       throw failure(e);
     }
+  }
+
+  /** Returns a sentence about a call of {@link #read} that hangs. Called by any thread. */
+  Optional<String> hungRead() {
+    return start.hungReplacement();
   }
 
   /** Closes the snapshot of a start that has failed. */

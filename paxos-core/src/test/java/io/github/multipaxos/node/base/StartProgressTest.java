@@ -39,6 +39,30 @@ class StartProgressTest {
   }
 
   @Test
+  void theFilesOfAFetchedSnapshotGetADayFromTheBeginningOfTheirRestore() {
+    start.end();
+    nanos += Duration.ofDays(9).toNanos();
+    assertThat(start.hungReplacement()).isEmpty();
+
+    start.beginReplacing();
+    assertThat(hangsAfter(24 * 60)).isFalse();
+    assertThat(hangsAfter(1)).isTrue();
+    assertThat(start.hungReplacement()).get().asString().contains("the files of a snapshot");
+
+    start.endReplacing();
+    assertThat(start.hungReplacement()).isEmpty();
+  }
+
+  @Test
+  void theEndOfTheStartDoesNotHideAFetchedSnapshot() {
+    start.beginReplacing();
+    start.onRestore(7, 1000);
+    start.end();
+
+    assertThat(hangsAfter(21)).isTrue();
+  }
+
+  @Test
   void aStepWithoutAMeasureGetsADay() {
     assertThat(hangsAfter(24 * 60)).isFalse();
     start.onOpened();

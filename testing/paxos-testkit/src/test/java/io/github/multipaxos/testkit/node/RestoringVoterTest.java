@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Snapshot;
@@ -16,13 +17,19 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.StartProgress;
+import io.github.multipaxos.node.handle.NodeBuilder;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,8 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests rule E15 in virtual time. Node 1 leads at first, and every node has a snapshot. */
 class RestoringVoterTest {
 
-  private final DrivenCluster<Long, Long> cluster =
-      new DrivenCluster<>(3, id -> PaxosNode.builder(new Sum(), Codec.longs()));
+  private final DrivenCluster<Long, Long> cluster = new DrivenCluster<>(3, id -> builder());
+  private long silentNanos;
+  private Runnable insideRestore = () -> {};
   private long written;
   private int commandVersion = 1;
 
@@ -61,8 +69,22 @@ class RestoringVoterTest {
 
     @Override
     public void restore(InputStream in) throws IOException {
+      insideRestore.run();
       sum = new DataInputStream(in).readLong();
     }
+  }
+
+  /** Virtual time stands still during a call, so the progress of a restore gets its own clock. */
+  private PaxosNode.Builder<Long, Long> builder() {
+    PaxosNode.Builder<Long, Long> builder = PaxosNode.builder(new Sum(), Codec.longs());
+    try {
+      Field clock = StartProgress.class.getDeclaredField("nanos");
+      clock.setAccessible(true);
+      clock.set(NodeBuilder.of(builder).progress(), (LongSupplier) () -> silentNanos);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(e.getMessage(), e);
+    }
+    return builder;
   }
 
   @BeforeEach
@@ -257,6 +279,26 @@ class RestoringVoterTest {
     cluster.process(3).holdStateMachine(false);
     cluster.driver().await(cluster.node(3).whenReady());
     write(3);
+  }
+
+  @Test
+  void isNotLiveWhileTheRestoreOfAFetchedSnapshotHangs() {
+    compactWithoutThird();
+    cluster.start(3);
+    List<NodeHealth> seen = new ArrayList<>();
+    insideRestore =
+        () -> {
+          for (int minutes : List.of(20, 1)) {
+            silentNanos += ofMinutes(minutes).toNanos();
+            seen.add(cluster.node(3).details().health());
+          }
+        };
+
+    cluster.driver().await(cluster.node(3).whenReady());
+
+    assertThat(seen).extracting(NodeHealth::isLive).containsExactly(true, false);
+    assertThat(seen.getLast().reasons().getFirst()).contains("no progress for 21 min, so it hangs");
+    assertThat(cluster.node(3).details().health().isLive()).isTrue();
   }
 
   @Test
