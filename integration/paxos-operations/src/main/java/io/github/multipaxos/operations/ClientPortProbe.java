@@ -1,26 +1,19 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.client.port.OpenPorts;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.parse.Values;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.Map;
 
 /**
- * Finds out for {@code /ready?serving} whether the port of {@code serve.listen} has been opened.
- * The Helm chart needs both answers from one probe, because its startup probe follows the restore.
- *
- * <p>This class connects to the port, since an application may open it with a server of its own. It
- * uses the address at which the request has arrived, as a TCP probe of the same caller would, and
- * never a port that the request names. Thread-safe.
+ * Finds out for {@code /ready?serving} whether this process serves remote clients on the port of
+ * {@code serve.listen}. The Helm chart needs both answers from one probe, because its startup probe
+ * follows the restore. Thread-safe.
  */
 final class ClientPortProbe {
 
   private static final int NONE = 0;
-  private static final int CONNECT_MILLIS = 1000;
 
   private volatile int awaitedPort = NONE;
 
@@ -45,18 +38,20 @@ final class ClientPortProbe {
     }
   }
 
-  /** Returns whether the request asks for the port, and the port has never been found open. */
-  boolean holdsBack(String query, InetAddress local) {
+  /**
+   * Returns whether a query asks for the port, and the port is not open. Other parameters are
+   * ignored, because some balancers add their own.
+   *
+   * @throws IllegalArgumentException if {@code serving} is neither true nor false
+   */
+  boolean holdsBack(String query) {
+    boolean isAsked =
+        new QueryStringDecoder(query, /* hasPath= */ false)
+            .parameters().entrySet().stream()
+                .filter(it -> it.getKey().equalsIgnoreCase("serving"))
+                .flatMap(it -> it.getValue().stream())
+                .anyMatch(it -> it.isEmpty() || Values.bool(it));
     int port = awaitedPort;
-    if (port == NONE || !query.equalsIgnoreCase("serving")) {
-      return false;
-    }
-    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-      socket.connect(new InetSocketAddress(local, port), CONNECT_MILLIS);
-      awaitedPort = NONE;
-      return false;
-    } catch (IOException e) {
-      return true;
-    }
+    return isAsked && port != NONE && !OpenPorts.has(port);
   }
 }

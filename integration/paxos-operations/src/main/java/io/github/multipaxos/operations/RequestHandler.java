@@ -100,13 +100,7 @@ final class RequestHandler {
     Audience audience = access.audienceOf(exchange);
     if (routes.isPresent() && (path.equals("/live") || path.equals("/ready"))) {
       HttpAnswer health = probe(routes.get(), path.substring(1), isAllowed, audience);
-      if (path.equals("/ready")
-          && health.code() == 200
-          && clientPort.holdsBack(exchange.rawQuery(), exchange.localAddress())) {
-        String reason = "the application has not opened the port of serve.listen yet\n";
-        return new HttpAnswer(503, TEXT, "not ready\n" + (isAllowed ? reason : ""));
-      }
-      return health;
+      return path.equals("/ready") ? withClientPort(health, exchange, isAllowed) : health;
     }
     if (!isAllowed) {
       exchange.setHeader("WWW-Authenticate", "Basic realm=\"paxos\"");
@@ -132,6 +126,18 @@ final class RequestHandler {
     return Optional.ofNullable(files.get(path))
         .or(() -> routes.get().read(path, exchange, audience))
         .orElseGet(() -> new HttpAnswer(404, TEXT, "not found; / is the status page\n"));
+  }
+
+  private HttpAnswer withClientPort(HttpAnswer readiness, Exchange exchange, boolean isAllowed) {
+    try {
+      if (clientPort.holdsBack(exchange.rawQuery()) && readiness.code() == 200) {
+        String reason = "the application has not started a ClientServer on serve.listen yet\n";
+        return new HttpAnswer(503, TEXT, "not ready\n" + (isAllowed ? reason : ""));
+      }
+      return readiness;
+    } catch (IllegalArgumentException e) {
+      return new HttpAnswer(400, TEXT, "serving must be true or false; use /ready?serving\n");
+    }
   }
 
   /** Answers a probe. Probes need no password, but then do not learn the reasons. */

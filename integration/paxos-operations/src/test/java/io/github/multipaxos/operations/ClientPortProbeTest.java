@@ -2,35 +2,52 @@ package io.github.multipaxos.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.client.port.OpenPorts;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The chart's readiness probe also works for a program that passes no settings to the server. */
 class ClientPortProbeTest {
 
-  private final InetAddress local = InetAddress.getLoopbackAddress();
-
   @Test
-  void awaitsThePortThatTheEnvironmentNames() throws IOException {
-    try (Socket bound = new Socket();
-        ServerSocket open = new ServerSocket(0, 1, local)) {
-      bound.bind(new InetSocketAddress(local, 0)); // Nobody listens on this port.
+  void awaitsAServerOfTheLibraryOnThePortThatTheEnvironmentNames() throws IOException {
+    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      int port = other.getLocalPort();
+      ClientPortProbe probe = probeOf(port);
+      assertThat(probe.holdsBack("serving")).as("beside another listener").isTrue();
 
-      assertThat(probeOf(bound.getLocalPort()).holdsBack("serving", local)).isTrue();
-      assertThat(probeOf(bound.getLocalPort()).holdsBack("", local)).isFalse();
-      assertThat(probeOf(open.getLocalPort()).holdsBack("serving", local)).isFalse();
+      OpenPorts.add(port);
+      assertThat(probe.holdsBack("serving")).isFalse();
+
+      OpenPorts.remove(port);
+      assertThat(probe.holdsBack("serving")).isTrue();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "serving, true",
+    "serving=, true",
+    "serving=true, true",
+    "Serving=TRUE, true",
+    "t=7&serving=1, true",
+    "serving=false, false",
+    "t=7, false",
+    "'', false"
+  })
+  void readsTheParameterAsAFlag(String query, boolean isAsked) {
+    assertThat(probeOf(1).holdsBack(query)).isEqualTo(isAsked);
   }
 
   @Test
   void awaitsNothingIfTheVariableIsMissingOrInvalid() {
-    assertThat(new ClientPortProbe(Map.of()).holdsBack("serving", local)).isFalse();
-    assertThat(new ClientPortProbe(Map.of("PAXOS_SERVE_LISTEN", "?")).holdsBack("serving", local))
+    assertThat(new ClientPortProbe(Map.of()).holdsBack("serving")).isFalse();
+    assertThat(new ClientPortProbe(Map.of("PAXOS_SERVE_LISTEN", "?")).holdsBack("serving"))
         .isFalse();
   }
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.server;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.client.port.OpenPorts;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
@@ -156,6 +157,7 @@ public final class ServerProcess {
                 node -> closeEarlyStatus = OperationsServer.whileStarting(node, it)));
     try (RunningServer started = starter.start()) {
       running = started;
+      OpenPorts.add(started.port()); // The port may belong to a server with another protocol.
       String page = status.isEmpty() ? "" : " status=" + started.serveStatus(status.get());
       closeEarlyStatus.run(); // With port 0, the final server has not taken its place.
       // Scripts wait for the line below, which therefore keeps its word.

@@ -167,11 +167,14 @@ class ReplicaPortsTest {
         var replica = Replica.builder(new Sum()).node(host.main()).start()) {
       await().atMost(Duration.ofMinutes(1)).until(() -> codeOf("/ready") == 200);
       assertThat(codeOf("/ready?serving")).isEqualTo(503);
+      assertThat(codeOf("/ready?serving=true")).isEqualTo(503);
+      assertThat(codeOf("/ready?serving=perhaps")).isEqualTo(400);
       assertThat(codeOf("/live?serving")).isEqualTo(200);
 
       try (var _ = ClientServer.builder(replica.endpoint()).settings(settings).start()) {
         assertThat(codeOf("/ready?serving")).isEqualTo(200);
       }
+      assertThat(codeOf("/ready?serving")).isEqualTo(503);
     }
   }
 

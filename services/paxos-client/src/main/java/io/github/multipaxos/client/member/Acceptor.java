@@ -2,6 +2,7 @@ package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.port.OpenPorts;
 import io.github.multipaxos.client.port.Ports;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Loops;
@@ -196,6 +197,7 @@ final class Acceptor {
     listener = bound.channel();
     InetSocketAddress actual = (InetSocketAddress) bound.channel().localAddress();
     port = actual.getPort();
+    OpenPorts.add(port);
     var unusedTicks =
         loop.scheduleWithFixedDelay(this::tick, 0, Pulse.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     if (tls != null) {
@@ -313,6 +315,7 @@ final class Acceptor {
       doors.all().forEach(it -> Ports.of(it.gate.endpoint().node()).removeCertificate(certificate));
       Channel listening = listener;
       if (listening != null) {
+        OpenPorts.remove(port);
         var _ = listening.close();
       }
       RejectedException why = new RejectedException(ErrorCodes.STOPPED, "the server is closing");
