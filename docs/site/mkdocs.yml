@@ -88,8 +88,6 @@ nav:
       - internals/bounds.md
       - internals/releases.md
       - internals/hosts.md
-      - internals/names.md
-      - internals/comparing-states.md
       - internals/storage.md
       - internals/wire.md
       - internals/formats.md

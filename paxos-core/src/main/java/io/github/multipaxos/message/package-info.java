@@ -6,7 +6,7 @@
  * for clients, catch-up, routing and membership have files of their own.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md} and {@code
- * docs/internals/comparing-states.md}.
+ * docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.message;

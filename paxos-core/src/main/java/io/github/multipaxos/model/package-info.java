@@ -9,7 +9,7 @@
  * io.github.multipaxos.model.Decree}.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/identity.md} and {@code docs/internals/comparing-states.md}.
+ * docs/internals/identity.md} and {@code docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.model;

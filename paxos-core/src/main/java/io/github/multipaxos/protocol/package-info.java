@@ -19,7 +19,7 @@
  * proposer}, {@code requests}, {@code election}, {@code catchup}. This package connects them.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/identity.md} and {@code docs/internals/comparing-states.md}.
+ * docs/internals/identity.md} and {@code docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.protocol;

@@ -3,8 +3,7 @@
  * application. Internal: the exported wrappers mention none of these types.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/tables.md}, {@code docs/internals/bounds.md}, {@code
- * docs/internals/comparing-states.md}, {@code docs/internals/names.md} and {@code
+ * docs/internals/tables.md}, {@code docs/internals/bounds.md} and {@code
  * docs/internals/releases.md}.
  */
 @NullMarked

@@ -23,15 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RulesTest {
 
   private static final Path[] DOCUMENTS =
-      Stream.of(
-              "protocol.md",
-              "identity.md",
-              "tables.md",
-              "bounds.md",
-              "comparing-states.md",
-              "names.md",
-              "releases.md",
-              "hosts.md")
+      Stream.of("protocol.md", "identity.md", "tables.md", "bounds.md", "releases.md", "hosts.md")
           .map(Path.of("..", "docs", "internals")::resolve)
           .toArray(Path[]::new);
 

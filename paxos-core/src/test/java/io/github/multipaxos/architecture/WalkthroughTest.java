@@ -26,7 +26,7 @@ class WalkthroughTest {
   private static final List<Path> PAGES =
       Stream.concat(
               Stream.of(README),
-              Stream.of("architecture.md", "comparing-states.md", "names.md", "hosts.md")
+              Stream.of("architecture.md", "releases.md", "hosts.md")
                   .map(Path.of("..", "docs", "internals")::resolve))
           .toList();
 

@@ -4,8 +4,7 @@
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
  * docs/internals/identity.md}, {@code docs/internals/tables.md}, {@code docs/internals/bounds.md},
- * {@code docs/internals/hosts.md}, {@code docs/internals/comparing-states.md} and {@code
- * docs/internals/releases.md}.
+ * {@code docs/internals/hosts.md} and {@code docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.node.base;

@@ -3,8 +3,7 @@
  * hands everything in, and calls it.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/comparing-states.md}, {@code docs/internals/names.md}, {@code
- * docs/internals/hosts.md} and {@code docs/internals/releases.md}.
+ * docs/internals/releases.md} and {@code docs/internals/hosts.md}.
  */
 @NullMarked
 package io.github.multipaxos.node.group;

@@ -3,9 +3,8 @@
  * Read {@code Guards} first.
  *
  * <p>The rules that this package cites are in {@code docs/internals/bounds.md}, {@code
- * docs/internals/comparing-states.md}, {@code docs/internals/identity.md}, {@code
- * docs/internals/names.md}, {@code docs/internals/protocol.md} and {@code
- * docs/internals/releases.md}.
+ * docs/internals/releases.md}, {@code docs/internals/identity.md} and {@code
+ * docs/internals/protocol.md}.
  */
 @NullMarked
 package io.github.multipaxos.node.guard;

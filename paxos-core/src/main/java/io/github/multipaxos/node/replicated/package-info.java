@@ -3,8 +3,7 @@
  * ReplicatedState} first.
  *
  * <p>The rules that this package cites are in {@code docs/internals/bounds.md}, {@code
- * docs/internals/comparing-states.md}, {@code docs/internals/names.md}, {@code
- * docs/internals/protocol.md}, {@code docs/internals/releases.md} and {@code
+ * docs/internals/releases.md}, {@code docs/internals/protocol.md} and {@code
  * docs/internals/tables.md}.
  */
 @NullMarked

@@ -3,9 +3,8 @@
  * store on disk. The subpackages own the announced names, the hashes and the skipped commands.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/identity.md}, {@code docs/internals/bounds.md}, {@code docs/internals/tables.md},
- * {@code docs/internals/comparing-states.md}, {@code docs/internals/names.md} and {@code
- * docs/internals/releases.md}.
+ * docs/internals/identity.md}, {@code docs/internals/bounds.md}, {@code docs/internals/tables.md}
+ * and {@code docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.node.state;

@@ -3,8 +3,8 @@
  * versions, clocks and state hashes.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/identity.md}, {@code docs/internals/tables.md}, {@code
- * docs/internals/comparing-states.md} and {@code docs/internals/releases.md}.
+ * docs/internals/identity.md}, {@code docs/internals/tables.md} and {@code
+ * docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.protocol.epoch;

@@ -3,8 +3,8 @@
  * settings.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/identity.md}, {@code docs/internals/comparing-states.md}, {@code
- * docs/internals/bounds.md} and {@code docs/internals/releases.md}.
+ * docs/internals/identity.md}, {@code docs/internals/releases.md} and {@code
+ * docs/internals/bounds.md}.
  */
 @NullMarked
 package io.github.multipaxos.protocol.step;

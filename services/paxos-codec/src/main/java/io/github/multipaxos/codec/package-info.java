@@ -7,9 +7,8 @@
  * in it. These write to a {@code CborWriter} and read from a {@code CborReader}, the only classes
  * that know the format of the bytes.
  *
- * <p>The rules that this package cites are in {@code docs/internals/names.md}, {@code
- * docs/internals/tables.md}, {@code docs/internals/bounds.md} and {@code
- * docs/internals/releases.md}.
+ * <p>The rules that this package cites are in {@code docs/internals/releases.md}, {@code
+ * docs/internals/tables.md} and {@code docs/internals/bounds.md}.
  */
 @NullMarked
 package io.github.multipaxos.codec;

@@ -2,8 +2,7 @@
  * The hashes of commands, results and states by which replicas compare themselves (rule L10).
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/tables.md}, {@code docs/internals/comparing-states.md} and {@code
- * docs/internals/releases.md}.
+ * docs/internals/tables.md} and {@code docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.node.state.hash;

@@ -3,8 +3,7 @@
  * simulator can run it. Not exported to applications.
  *
  * <p>The rules that this package cites are in {@code docs/internals/tables.md}, {@code
- * docs/internals/bounds.md}, {@code docs/internals/comparing-states.md} and {@code
- * docs/internals/releases.md}.
+ * docs/internals/bounds.md} and {@code docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.client.logic;

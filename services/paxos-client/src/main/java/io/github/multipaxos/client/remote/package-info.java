@@ -3,7 +3,7 @@
  * io.github.multipaxos.client.remote.RemoteClient}.
  *
  * <p>The rules that this package cites are in {@code docs/internals/bounds.md} and {@code
- * docs/internals/comparing-states.md}.
+ * docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.client.remote;

@@ -3,8 +3,7 @@
  * and JSON. Read {@code CborValues} first.
  *
  * <p>The rules that this package cites are in {@code docs/internals/bounds.md}, {@code
- * docs/internals/names.md}, {@code docs/internals/releases.md} and {@code
- * docs/internals/tables.md}.
+ * docs/internals/releases.md} and {@code docs/internals/tables.md}.
  */
 @NullMarked
 package io.github.multipaxos.codec.cbor;

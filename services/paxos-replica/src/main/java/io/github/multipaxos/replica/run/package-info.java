@@ -5,8 +5,7 @@
  * {@code TableMachine}.
  *
  * <p>The rules that this package cites are in {@code docs/internals/bounds.md}, {@code
- * docs/internals/comparing-states.md}, {@code docs/internals/releases.md} and {@code
- * docs/internals/tables.md}.
+ * docs/internals/releases.md} and {@code docs/internals/tables.md}.
  */
 @NullMarked
 package io.github.multipaxos.replica.run;

@@ -4,7 +4,7 @@
  * reach the members of the exported classes that are not public through {@code ReplicaAccess}.
  *
  * <p>The rules that this package cites are in {@code docs/internals/bounds.md}, {@code
- * docs/internals/names.md} and {@code docs/internals/tables.md}.
+ * docs/internals/releases.md} and {@code docs/internals/tables.md}.
  */
 @NullMarked
 package io.github.multipaxos.replica.types;

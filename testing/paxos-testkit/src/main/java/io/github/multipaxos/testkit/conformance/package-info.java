@@ -20,7 +20,7 @@
  * needs to know what a crash leaves behind.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md#durability}, {@code
- * docs/internals/identity.md} and {@code docs/internals/names.md}.
+ * docs/internals/identity.md} and {@code docs/internals/releases.md}.
  */
 @NullMarked
 package io.github.multipaxos.testkit.conformance;
