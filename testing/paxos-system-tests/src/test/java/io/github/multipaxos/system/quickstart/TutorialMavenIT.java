@@ -34,11 +34,11 @@ class TutorialMavenIT {
 
       List<String> sources = QuickStart.blocks(PAGE, "java");
       List<String> diffs = QuickStart.blocks(PAGE, "diff");
-      bank.save("src/test/java/ReleasesTest.java", sources.get(5));
+      bank.save("src/test/java/ReleasesTest.java", sources.get(4));
       bank.run("mvn test");
       assertThat(bank.file("src/test/releases/1.0")).isNotEmptyFile();
       bank.save(
-          "src/test/java/ReleasesTest.java", BankReleases.patch(sources.get(5), diffs.get(0)));
+          "src/test/java/ReleasesTest.java", BankReleases.patch(sources.get(4), diffs.get(0)));
       bank.save("src/main/java/Bank.java", BankReleases.patch(sources.get(0), diffs.get(1)));
       assertThat(bank.runFailing("mvn test")).contains("let newestCommandVersion() return 2");
     }

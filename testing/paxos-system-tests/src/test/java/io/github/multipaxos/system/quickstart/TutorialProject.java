@@ -136,14 +136,15 @@ final class TutorialProject implements AutoCloseable {
     return child;
   }
 
-  /** Runs one server on free ports, and calls it with the teller and the command paxos. */
+  /** Runs one server on free ports, and calls it with the teller, curl and the command paxos. */
   void serveTheTeller(String classPath) throws Exception {
     List<String> settings = QuickStart.blocks(PAGE, "properties");
     String clientAddress = "127.0.0.1:" + Loopback.freePort();
+    String callAddress = "127.0.0.1:" + Loopback.freePort();
     save(
         "server.properties",
-        settings
-            .get(0)
+        (settings.get(0) + settings.get(2))
+            .replace("0.0.0.0:7201", callAddress)
             .replace("1=a:7001,2=b:7001,3=c:7001", Loopback.members(1).toString())
             .replace("/var/lib/bank", "data")
             .replace("0.0.0.0:7101", clientAddress)
@@ -165,6 +166,12 @@ final class TutorialProject implements AutoCloseable {
                     + classPath
                     + "' Teller teller.properties"))
         .contains("bob has 30");
+
+    String curl = page.lines().filter(it -> it.startsWith("curl ")).findFirst().orElseThrow();
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(run(curl.replace("localhost:7201", "--silent " + callAddress)).strip())
+          .isEqualTo("5");
+    }
 
     Files.copy(
         QuickStart.root().resolve("integration/paxos-cli/target/paxos.jar"), file("paxos.jar"));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import io.github.multipaxos.system.processes.BankReleases;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -45,15 +44,13 @@ class TutorialTest {
 
   private static final String PAGE = "docs/use/tutorial.md";
   private static final List<String> CLASSES =
-      List.of("Bank", "BankTest", "Server", "Teller", "Gateway", "ReleasesTest");
+      List.of("Bank", "BankTest", "Server", "Teller", "ReleasesTest");
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  /**
-   * Stands in for {@code System.out}, which other tests share, and keeps what the gateway opens.
-   */
+  /** Stands in for {@code System.out}, which other tests share. */
   private static final String OUTPUT =
       "class Output { static final java.util.Queue<String> LINES ="
-          + " new java.util.concurrent.ConcurrentLinkedQueue<>(); static Object[] gateway; }";
+          + " new java.util.concurrent.ConcurrentLinkedQueue<>(); }";
 
   @TempDir private static Path directory;
   private static URLClassLoader loader;
@@ -65,13 +62,7 @@ class TutorialTest {
     for (int i = 0; i < sources.size(); i++) {
       Files.writeString(
           directory.resolve(CLASSES.get(i) + ".java"),
-          sources
-              .get(i)
-              .replace("System.out.println", "Output.LINES.add")
-              .replace(", 8080)", ", 0)")
-              .replace(
-                  "server.start();",
-                  "server.start(); Output.gateway = new Object[] {server, bank};"));
+          sources.get(i).replace("System.out.println", "Output.LINES.add"));
     }
     Files.writeString(directory.resolve("Output.java"), OUTPUT);
     QuickStart.compile(
@@ -102,11 +93,11 @@ class TutorialTest {
     List<String> sources = QuickStart.blocks(PAGE, "java");
     List<String> diffs = QuickStart.blocks(PAGE, "diff");
     Path releases = project.resolve("releases");
-    String checking = BankReleases.patch(sources.get(5), diffs.get(0));
+    String checking = BankReleases.patch(sources.get(4), diffs.get(0));
     String harmful = BankReleases.patch(sources.get(0), diffs.get(1));
     String repaired = BankReleases.patch(harmful, diffs.get(2));
 
-    runReleasesTest(releases, sources.get(0), sources.get(5));
+    runReleasesTest(releases, sources.get(0), sources.get(4));
     runReleasesTest(releases, sources.get(0), checking);
     assertThatThrownBy(() -> runReleasesTest(releases, harmful, checking))
         .isInstanceOf(AssertionError.class)
@@ -167,6 +158,7 @@ class TutorialTest {
     String members = Loopback.members(3).toString();
     List<String> clientPorts = Stream.generate(TutorialTest::freeAddress).limit(3).toList();
     List<String> statusPorts = Stream.generate(TutorialTest::freeAddress).limit(3).toList();
+    List<String> callPorts = Stream.generate(TutorialTest::freeAddress).limit(3).toList();
     String teller =
         settings
                 .get(1)
@@ -179,8 +171,8 @@ class TutorialTest {
     try {
       for (int i = 0; i < 3; i++) {
         String server =
-            settings
-                .get(0)
+            (settings.get(0) + settings.get(2))
+                .replace("0.0.0.0:7201", callPorts.get(i))
                 .replace("id=1", "id=" + (i + 1))
                 .replace("1=a:7001,2=b:7001,3=c:7001", members)
                 .replace(
@@ -194,10 +186,10 @@ class TutorialTest {
       }
 
       run("Teller", teller);
-      depositThroughANewGateway(teller);
+      depositOverHttp(callPorts.get(0));
       stop(machines.get(0));
       run("Teller", teller);
-      depositThroughANewGateway(teller);
+      depositOverHttp(callPorts.get(1));
     } finally {
       for (ExecutorService machine : machines) {
         stop(machine);
@@ -209,34 +201,29 @@ class TutorialTest {
         .contains("`bob has 30`", "`bob has 60`");
   }
 
-  /** Every gateway gives the same answers, because the keys are the same. */
-  private static void depositThroughANewGateway(String settings) throws Exception {
-    run("Gateway", settings);
-    Field opened = loader.loadClass("Output").getDeclaredField("gateway");
-    opened.setAccessible(true);
-    Object[] gateway = (Object[]) opened.get(null);
-    HttpServer server = (HttpServer) gateway[0];
-    try {
-      assertThat(post(server, "7f3a9c", "eve/5")).isEqualTo("200 5");
-      assertThat(post(server, "7f3a9c", "eve/5")).isEqualTo("200 5");
-      assertThat(post(server, "7f3a9c", "eve/6")).startsWith("422");
-      assertThat(post(server, "minus", "eve/-5")).isEqualTo("422 the amount must be positive");
-      assertThat(post(server, "word", "eve/five")).startsWith("400");
-      assertThat(post(server, "", "eve/5")).startsWith("422 an idempotency key has");
-      assertThat(post(server, null, "eve/5")).startsWith("400");
-      assertThat(post(server, "new", "eve/5")).isEqualTo("200 10");
-    } finally {
-      server.stop(0);
-      ((AutoCloseable) gateway[1]).close();
-    }
+  /** Every server gives the same answers, because the keys are the same. */
+  private static void depositOverHttp(String server) {
+    assertThat(deposit(server, "eve:7f3a9c", 5)).isEqualTo("200 5");
+    assertThat(deposit(server, "eve:7f3a9c", 5)).isEqualTo("200 5");
+    assertThat(deposit(server, "eve:new", 5)).isEqualTo("200 10");
   }
 
-  private static String post(HttpServer server, String key, String path) throws IOException {
-    URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/deposits/" + path);
+  /** Repeats the deposit with its key, as a caller must while the cluster elects a leader. */
+  private static String deposit(String server, String key, int amount) {
+    return await()
+        .atMost(PATIENCE)
+        .until(() -> post(server, key, amount), it -> !it.matches("(?s)50[34] .*"));
+  }
+
+  private static String post(String server, String key, int amount) throws IOException {
+    URI uri = URI.create("http://" + server + "/requests/Deposit");
     var http = (HttpURLConnection) uri.toURL().openConnection();
-    http.setRequestMethod("POST");
-    if (key != null) {
-      http.setRequestProperty("Idempotency-Key", key);
+    http.setDoOutput(true);
+    http.setRequestProperty("Content-Type", "application/json");
+    http.setRequestProperty("Idempotency-Key", key);
+    try (var out = http.getOutputStream()) {
+      out.write(
+          ("{\"account\":\"eve\",\"amount\":" + amount + "}").getBytes(StandardCharsets.UTF_8));
     }
     int status = http.getResponseCode();
     try (var body = status == 200 ? http.getInputStream() : http.getErrorStream()) {
