@@ -10,10 +10,12 @@ import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.spring.PaxosGroup;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +66,28 @@ class SpringPageTest {
                   .isPresent();
               await().atMost(LONG).until(() -> !server.getBean(Reports.class).tokens.isEmpty());
             });
+  }
+
+  @Test
+  void theControllerAndItsTestCompileWithTheBankOfTheTutorial(@TempDir Path classes)
+      throws IOException {
+    String bank = new Page("docs/use/tutorial.md").block("java", 0);
+    Path sources = Path.of("src/test/java", getClass().getPackageName().split("\\.", -1));
+    Path file =
+        Files.writeString(
+            classes.resolve("Bank.java"), "package " + getClass().getPackageName() + ";" + bank);
+    String[] arguments = {
+      "-proc:none",
+      "-d",
+      classes.toString(),
+      "-cp",
+      System.getProperty("java.class.path"),
+      file.toString(),
+      sources.resolve("BankController.java").toString(),
+      sources.resolve("BankTest.java").toString()
+    };
+
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
   }
 
   record Teller(PaxosClient<Bank.Request, Object, Object> bank) {

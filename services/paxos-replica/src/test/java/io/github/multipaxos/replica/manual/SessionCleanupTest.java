@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the recipe of docs/use/watches.md for the end of a session. */
+/** Tests the clean-up at the end of a session, also if it has to be tried again. */
 class SessionCleanupTest {
 
   /** A client's command reserves money, and a member's command empties the outbox of one row. */

@@ -1,5 +1,3 @@
-package io.github.multipaxos.replica.manual;
-
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.CallOptions;
 import io.github.multipaxos.client.PaxosClient;
