@@ -151,7 +151,7 @@ class UsingPagesTest {
   }
 
   /**
-   * The page has the server's and the teller's settings for no TLS, a password and certificates.
+   * The pages have the server's and the teller's settings for no TLS, a password and certificates.
    */
   @ParameterizedTest
   @ValueSource(ints = {0, 2, 4})
@@ -194,12 +194,26 @@ class UsingPagesTest {
   }
 
   private String settings(int block) throws IOException {
-    return QuickStart.blocks(CLIENTS, "properties")
+    List<String> blocks = new ArrayList<>(QuickStart.blocks(CLIENTS, "properties"));
+    // The page leaves the settings for certificates to the two changes of the page on TLS.
+    List<String> diffs = QuickStart.blocks("docs/operate/tls.md", "diff");
+    blocks.add(blocks.get(0).lines().findFirst().orElseThrow() + added(diffs.get(0), "serve."));
+    blocks.add(blocks.get(1).lines().findFirst().orElseThrow() + added(diffs.get(1), "tls."));
+    return blocks
         .get(block)
         .replace("/clients.", block % 2 == 0 ? "/serve." : "/teller.") // each machine has its own
         .replace("/etc/bank/", folder())
         .replace("0.0.0.0:7101", address)
         .replace("a:7101,b:7101,c:7101", address);
+  }
+
+  /** Returns the settings with a prefix that a diff adds. */
+  private static String added(String diff, String prefix) {
+    return diff.lines()
+        .map(String::strip)
+        .filter(it -> it.startsWith("+" + prefix))
+        .map(it -> it.substring(1))
+        .collect(Collectors.joining("\n", "\n", "\n"));
   }
 
   private static Settings save(String file, String text) throws IOException {
