@@ -25,6 +25,7 @@ nav:
       - use/plain.md
       - use/state-on-disk.md
       - use/own-log-and-transport.md
+      - use/adopting.md
   - Build your service:
       - use/replica.md
       - use/requests.md

@@ -94,7 +94,7 @@ public final class RecordedKind {
               + " the cluster has had. "
               + (MachineKind.mayGainSessions(settings, recorded)
                   ? "To add sessions or remote clients, restore a backup into a new cluster"
-                      + " (docs/operate/backup.md#add-sessions-or-remote-clients)"
+                      + " (docs/use/adopting.md#add-sessions-or-remote-clients)"
                   : "Another kind needs a new cluster with empty data directories, or a new group")
               + ". If your class wraps that kind or converts its data on purpose,"
               + " return the wrapped state machine from its innermost(). If a start with the wrong application has recorded that kind, delete the file fact-kind (docs/use/plain.md)",

@@ -125,7 +125,7 @@ class AdoptionTest {
 
   private void followThePage() throws IOException {
     List<String> commands =
-        Files.readAllLines(Path.of("../../docs/operate/backup.md")).stream()
+        Files.readAllLines(Path.of("../../docs/use/adopting.md")).stream()
             .map(String::strip)
             .filter(it -> it.matches("paxos \\w+ meta\\.backup .*"))
             .toList();
