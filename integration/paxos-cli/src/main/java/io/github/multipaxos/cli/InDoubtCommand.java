@@ -27,7 +27,37 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "The transaction - stands for whatever is prepared in a database that no resolver scans.",
-      "docs/use/commit.md says what to do about each note.",
+      "",
+      "What to do about a note:",
+      "Without a note, the coordinator is slow, or it has died and its session has not expired yet."
+          + " Or no resolver is connected to the database. If the entry stays, start a process whose"
+          + " AtomicCommit uses this database, or correct the address of the database.",
+      "",
+      "unreachable: A resolver cannot query the database, or the database has no resolver, so its"
+          + " transactions may be missing from the list. Start a process whose AtomicCommit uses this"
+          + " database, or read the log of the one that runs. If the database is gone for good, delete"
+          + " its entry under xa/open/seen/ with 'paxos config'.",
+      "",
+      "failing: A resolver cannot finish the branch, and its log has the cause. If another role owns"
+          + " the branch, grant that role to the resolver's user. If the MariaDB connection that began"
+          + " the branch is still open, end it with KILL.",
+      "",
+      "heuristic: A branch may have been rolled back although the decision was to commit, or the"
+          + " reverse. Repair the data, and then run 'paxos config delete xa/open/tx/ID'.",
+      "",
+      "failover: The new primary of the database has a prepared branch without a recorded decision."
+          + " If the other databases have the changes of the transaction, commit the branch by hand."
+          + " Otherwise roll it back.",
+      "",
+      "foreign: The branch comes from another cluster, or from before a restore or a recovery, which"
+          + " may have lost its decision. If it belongs to a cluster that still runs, do nothing."
+          + " Otherwise commit it by hand if any other branch of the transaction has committed, and"
+          + " roll back all branches if none has.",
+      "",
+      "unreadable: A newer release of the library wrote the decision. Run your processes with it.",
+      "",
+      "Never delete a decision while a branch of its transaction is prepared, because a resolver"
+          + " would then roll that branch back. docs/use/commit.md shows how to find a branch.",
       "",
       "Examples:",
       "  paxos in-doubt --servers host-a:7101",

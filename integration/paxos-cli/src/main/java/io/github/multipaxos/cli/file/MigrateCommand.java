@@ -19,7 +19,23 @@ import picocli.CommandLine.Command;
           + " never changed.",
       ""
     },
-    footer = {"", "Example:", "  paxos migrate n1 n2 n3 --to /data/kv-2 --cluster shop-2"})
+    footer = {
+      "",
+      "Example:",
+      "  paxos migrate n1 n2 n3 --to /data/kv-2 --cluster shop-2",
+      "",
+      "Before you migrate:",
+      "1. Adapt your program to the new library. Your codec and the restore method of your state"
+          + " machine must still read the old commands and snapshots. Keep your SessionLimits. If"
+          + " digest() returns 0 to say that it has no digest, return NO_DIGEST.",
+      "2. If the cluster uses client sessions, stop the clients, and call node.snapshot() on the old"
+          + " members. The session limit has dropped, by default from 7,710 to 4,519. Without a"
+          + " fresh snapshot, the new cluster would refuse to open the sessions above the new limit,"
+          + " and would lose their commands.",
+      "3. Stop all members, because this command cannot always detect a running one.",
+      "",
+      "It converts only the files of the built-in FileLog."
+    })
 final class MigrateCommand extends SurvivorsCommand {
 
   MigrateCommand(JsonOption json) {

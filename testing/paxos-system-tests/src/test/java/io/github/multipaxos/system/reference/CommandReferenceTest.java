@@ -4,6 +4,8 @@ import io.github.multipaxos.system.compatibility.Commands;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -15,44 +17,72 @@ class CommandReferenceTest {
 
   private static final int WIDTH = 100;
 
-  /**
-   * Options that many subcommands share, and that the page has only once.
-   *
-   * @param mixin the name of the field that brings them into a subcommand
-   * @param example a subcommand that has them
-   */
-  private record Shared(String mixin, String example, String title, String anchor) {}
+  /** Options that many subcommands share, and that the page has only once. */
+  private record Shared(String title, CommandSpec example, List<OptionSpec> options) {
 
-  private static final List<Shared> SHARED =
-      List.of(
-          new Shared("node", "status", "Connecting to a node", "connecting-to-a-node"),
-          new Shared(
-              "servers",
-              "locks",
-              "Connecting to the lock service",
-              "connecting-to-the-lock-service"));
+    boolean has(OptionSpec option) {
+      return options.stream().anyMatch(it -> isSame(it, option));
+    }
+
+    boolean isPartOf(List<OptionSpec> all) {
+      return options.stream().allMatch(it -> all.stream().anyMatch(other -> isSame(it, other)));
+    }
+
+    private static boolean isSame(OptionSpec one, OptionSpec other) {
+      return one.longestName().equals(other.longestName())
+          && List.of(one.description()).equals(List.of(other.description()));
+    }
+
+    String link() {
+      String text = Character.toLowerCase(title.charAt(0)) + title.substring(1);
+      return "[%s](#%s)".formatted(text, title.toLowerCase(Locale.ROOT).replace(' ', '-'));
+    }
+  }
 
   private final Page page =
       new Page("command.md", "The `paxos` command", "the help texts of the subcommands");
+  private final CommandLine paxos = Commands.paxos().setUsageHelpWidth(WIDTH);
+  private final Shared tls = shared("Using TLS", "status", it -> it.startsWith("--tls-"));
+  private final List<Shared> ports =
+      List.of(
+          port("Connecting to a node", "status"),
+          port("Connecting to the port for calls", "requests"),
+          port("Connecting to the lock service", "locks"));
+
+  private Shared port(String title, String example) {
+    return shared(title, example, it -> !it.startsWith("--tls-"));
+  }
+
+  private Shared shared(String title, String example, Predicate<String> name) {
+    CommandSpec command = paxos.getSubcommands().get(example).getCommandSpec();
+    return new Shared(
+        title,
+        command,
+        optionsOf(command).stream().filter(it -> name.test(it.longestName())).toList());
+  }
 
   @Test
   void thePageIsCurrent() throws IOException {
-    CommandLine paxos = Commands.paxos().setUsageHelpWidth(WIDTH);
     page.add(
         """
         `paxos` is the operator's tool. [Installing](../use/installing.md#the-paxos-command) shows where to get it. This
-        page has what `--help` prints for each subcommand.
+        page has the options of each subcommand, except `--json`. Its `--help` adds the details, examples, its own exit codes,
+        and the steps for rare cases.
         """);
-    addText(paxos.getUsageMessage(Help.Ansi.OFF));
+    Help help = helpOf(paxos.getCommandSpec());
+    addText((help.exitCodeListHeading() + help.exitCodeList() + help.footer()).stripLeading());
 
-    for (Shared shared : SHARED) {
-      CommandSpec example = paxos.getSubcommands().get(shared.example()).getCommandSpec();
-      page.add("## " + shared.title());
-      addText(helpOf(example).optionListExcludingGroups(optionsOf(shared, example)));
-    }
+    ports.forEach(this::add);
+    add(tls);
+    page.add("These options apply to each of the three connections.");
     addSubcommands(paxos);
 
     page.check();
+  }
+
+  private void add(Shared shared) {
+    page.add("## " + shared.title());
+    addText(helpOf(shared.example()).optionListExcludingGroups(shared.options()));
   }
 
   private void addSubcommands(CommandLine parent) {
@@ -63,11 +93,9 @@ class CommandReferenceTest {
   }
 
   private void add(CommandSpec command) {
-    List<OptionSpec> own = new ArrayList<>(command.options());
-    own.removeIf(it -> it.hidden() || it.usageHelp() || it.versionHelp());
-    List<Shared> shared =
-        SHARED.stream().filter(it -> command.mixins().containsKey(it.mixin())).toList();
-    shared.forEach(it -> own.removeAll(optionsOf(it, command)));
+    List<OptionSpec> own = optionsOf(command);
+    List<Shared> port = ports.stream().filter(it -> it.isPartOf(own)).toList();
+    port.forEach(it -> own.removeIf(option -> it.has(option) || tls.has(option)));
     command.usageMessage().abbreviateSynopsis(true);
     Help help = helpOf(command);
 
@@ -77,16 +105,21 @@ class CommandReferenceTest {
         String.join(
             "\n",
             help.synopsis(0),
-            help.description(),
-            help.parameterList() + help.optionListExcludingGroups(own),
-            help.exitCodeListHeading() + help.exitCodeList(),
-            help.footerHeading() + help.footer()));
-    shared.forEach(
-        it -> page.add("It also takes the [options for connecting](#" + it.anchor() + ")."));
+            firstParagraph(help.description()),
+            help.parameterList() + help.optionListExcludingGroups(own)));
+    port.forEach(it -> page.add("See also " + it.link() + "."));
   }
 
-  private static List<OptionSpec> optionsOf(Shared shared, CommandSpec command) {
-    return command.mixins().get(shared.mixin()).options();
+  private static String firstParagraph(String text) {
+    return text.split("\\R *\\R", 2)[0] + "\n";
+  }
+
+  private static List<OptionSpec> optionsOf(CommandSpec command) {
+    List<OptionSpec> options = new ArrayList<>(command.options());
+    options.removeIf(
+        it ->
+            it.hidden() || it.usageHelp() || it.versionHelp() || it.longestName().equals("--json"));
+    return options;
   }
 
   private static Help helpOf(CommandSpec command) {
