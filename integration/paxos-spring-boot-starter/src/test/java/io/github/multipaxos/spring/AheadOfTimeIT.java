@@ -273,7 +273,7 @@ class AheadOfTimeIT {
     // A deeper module runs this test again, with another version of Spring Boot.
     Path page =
         Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
-            .map(it -> it.resolve("docs/operate/deploying.md"))
+            .map(it -> it.resolve("deploy/README.md"))
             .filter(Files::exists)
             .findFirst()
             .orElseThrow();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class StartFasterIT {
 
-  private static final String PAGE = "docs/operate/deploying.md";
+  private static final String PAGE = "deploy/README.md";
 
   @TempDir private Path directory;
 
