@@ -29,8 +29,8 @@ class ZonesCommandTest {
 
   @Test
   void acceptsTheCommandOfItsPage() throws IOException {
-    String page = Files.readString(Path.of("../../docs/operate/zones.md"));
-    String[] words = page.replaceFirst("(?s).*\nbench ([^\n]+)\n.*", "$1").split(" ", -1);
+    String page = Files.readString(Path.of("../../docs/benchmarks.md"));
+    String[] words = page.replaceFirst("(?s).*\nbench (zones [^\n]+)\n.*", "$1").split(" ", -1);
 
     var parsed = Benchmarks.commandLine().parseArgs(words);
 
