@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Holds the examples of docs/use/record-machine.md, and of the Javadoc of the older interfaces. */
+/** Holds the examples of the Javadoc of the older interfaces. */
 class OlderInterfacesTest {
 
   private static final Duration LONG = Duration.ofMinutes(1);
