@@ -64,14 +64,14 @@ public final class HeldAnswers {
   }
 
   boolean holdsResult(long slot) {
-    return noteUnless(slot > limit || !results.isEmpty());
+    return slot > limit || !results.isEmpty();
   }
 
-  private boolean noteUnless(boolean holds) {
-    if (!holds && !hasPassed) {
+  /** Notes that a caller gets a result, or the answer to a read that is not local. */
+  void notePassed() {
+    if (!hasPassed) {
       hasPassed = true;
     }
-    return holds;
   }
 
   /** Returns whether a result has passed, or a read that is not local. Called by any thread. */
@@ -96,7 +96,7 @@ public final class HeldAnswers {
   }
 
   boolean holdsRead(long slot, boolean isLocal) {
-    return isLocal ? !shows(localLimit, slot) : noteUnless(!shows(limit, slot));
+    return !shows(isLocal ? localLimit : limit, slot);
   }
 
   /** Adds a read as in {@link HeldReads#add}, which is due after a slot. */

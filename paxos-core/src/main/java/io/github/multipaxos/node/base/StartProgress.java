@@ -33,6 +33,7 @@ public final class StartProgress {
   private String cluster = "";
   private int node;
   private Step step = Step.OPENING;
+  private boolean hasStore;
   private boolean hasEnded;
   private boolean isReplacing;
   private long stepNanos;
@@ -58,6 +59,11 @@ public final class StartProgress {
     node = id;
     hasEnded = false;
     enter(Step.OPENING);
+  }
+
+  /** Notes that the node has a store on disk, on which its restore may work without reading. */
+  public synchronized void expectStore() {
+    hasStore = true;
   }
 
   /** Notes that the node votes, and runs the task that precedes its restore. */
@@ -135,7 +141,7 @@ public final class StartProgress {
   /** Returns whether the start has shown no progress for so long that it should be repeated. */
   public synchronized boolean isHung() {
     long limit = MAX_SILENCE.toNanos();
-    if (step == Step.READING) {
+    if (step == Step.READING && !hasStore) {
       long earned = SILENCE_PER_READING * (progressNanos - stepNanos);
       limit = Math.min(limit, Math.max(MIN_SILENCE.toNanos(), earned));
     }

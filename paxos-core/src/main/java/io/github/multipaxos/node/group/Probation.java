@@ -136,8 +136,7 @@ final class Probation {
     watchForTie(tick);
     // A dispute rejects the answers.
     boolean passes =
-        dispute.isOpen()
-            || (isAlone && hasCaughtUp && !leader.equals(Ballot.NONE) && !awaitsStarts(tick));
+        dispute.isOpen() || (isAlone && hasCaughtUp && isServed() && !awaitsStarts(tick));
     steppedTick = tick;
     if (dispute.isOpen()) {
       answers.forgetPassed();
@@ -194,17 +193,21 @@ final class Probation {
   private boolean awaitsStarts(long tick) {
     if (comparedSlot != HeldAnswers.NONE
         || answers.hasPassed()
-        || (reachesQuorum() && !isMajority(it -> canCompare(it) || isStarting(it)))) {
+        || !isMajority(it -> canCompare(it) || isStarting(it))) {
       return false;
     }
-    patienceTicks -= tick - steppedTick; // The time without a leader does not count.
+    patienceTicks -= tick - steppedTick; // The time without a leader or a quorum does not count.
     return patienceTicks > 0;
   }
 
-  private boolean reachesQuorum() {
+  /**
+   * Returns whether this member knows a leader and reaches a quorum. A leader that was cut off must
+   * keep what it holds, because the others may have stopped or gone on with another state.
+   */
+  private boolean isServed() {
     Set<NodeId> voters = new TreeSet<>(core.membership().voters());
     voters.removeIf(it -> !isSelf(it) && !host.links().relays().reaches(it));
-    return core.membership().isAcceptQuorum(voters);
+    return !leader.equals(Ballot.NONE) && core.membership().isAcceptQuorum(voters);
   }
 
   private boolean canCompare(NodeId member) {

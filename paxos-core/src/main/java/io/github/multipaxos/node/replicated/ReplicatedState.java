@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StartProgress;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.guard.Guards;
@@ -131,6 +132,7 @@ public final class ReplicatedState<C, R> {
     this.reader =
         new SnapshotReader(settings, machine, this.snapshots, guards, userCode.restores(), store);
     if (store != null) {
+      progress().expectStore();
       store.keepOnlyFrom(bad.setting().lastSlotDespite(store.heldThrough()));
     }
   }
@@ -611,9 +613,9 @@ public final class ReplicatedState<C, R> {
     guards.kind().onReached(slot);
   }
 
-  /** Returns a sentence about a call of {@link #restore} that hangs. Called by any thread. */
-  public Optional<String> hungRestore() {
-    return reader.hungRead();
+  /** Returns what follows the restores of this state. Called by any thread. */
+  public StartProgress progress() {
+    return settings.attachments().start();
   }
 
   /** Closes the snapshot of a restore that was begun, if there is one. */

@@ -76,7 +76,6 @@ final class SnapshotReader {
       InputStream in, long bytes, @Nullable Path files, ClusterConfiguration configuration)
       throws StateMachineFailure, ShortageException {
     boolean isTouched = false;
-    start.beginReplacing();
     try (in) {
       OpenedSnapshot snapshot = OpenedSnapshot.of(in);
       requireStore(snapshot);
@@ -110,8 +109,6 @@ final class SnapshotReader {
         throw shortage;
       }
       throw failure(e);
-    } finally {
-      start.endReplacing();
     }
   }
 
@@ -145,11 +142,6 @@ final class SnapshotReader {
     } catch (Throwable e) {
       throw failure(e);
     }
-  }
-
-  /** Returns a sentence about a call of {@link #read} that hangs. Called by any thread. */
-  Optional<String> hungRead() {
-    return start.hungReplacement();
   }
 
   /** Closes the snapshot of a start that has failed. */

@@ -54,6 +54,15 @@ class StartProgressTest {
   }
 
   @Test
+  void aStateMachineWithAStoreGetsADayToFillItsCaches() {
+    start.expectStore();
+    start.onRestore(7, 0);
+
+    assertThat(hangsAfter(24 * 60)).isFalse();
+    assertThat(hangsAfter(1)).isTrue();
+  }
+
+  @Test
   void theEndOfTheStartDoesNotHideAFetchedSnapshot() {
     start.beginReplacing();
     start.onRestore(7, 1000);

@@ -374,6 +374,21 @@ class NewReleaseTest {
     assertThat(deposit).isNotCompleted();
   }
 
+  @Test
+  void aLeaderThatHasLostItsQuorumKeepsWhatItHoldsAfterItsFirstComparisonToo() {
+    found(3);
+    upgrade(2);
+    driver.await(cluster.node(1).transferLeadership(NodeId.of(2)));
+    CompletableFuture<Long> deposit = cluster.node(2).propose(LARGE);
+    driver.await(() -> accounts.get(2).balance == 109);
+
+    cluster.kill(1);
+    cluster.kill(3);
+    driver.advance(SETTLED);
+
+    assertThat(deposit).isNotCompleted();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aMemberThatHasAnsweredAloneDoesNotWaitForALaterStart(boolean hasOnlyRead) {
