@@ -22,7 +22,8 @@ port: null
 # true: the pod of an application has started when that port is open, and gets a day for that. false: it gets as long
 # as its restore makes progress, like a server. Choose false if /ready waits for the port, as with the Spring Boot starter.
 # auto: true, unless PAXOS_SERVE_LISTEN in env names that port. The pod then gets a day to open its status port, from there
-# as long as its restore makes progress, and is not ready before the port for clients is open.
+# as long as its restore makes progress, and is not ready before the library serves clients on that port. Choose true if a
+# server of your own opens it.
 awaitPort: auto
 
 # true: an application takes calls over HTTPS, on port 7201 of the service RELEASE-clients. Callers and remote clients then need

@@ -17,7 +17,7 @@
 
   <properties>
     <oldest-netty.phase>${repeats.phase}</oldest-netty.phase>
-    <oldest-netty.tests>HttpListenerTest,ModulePathTest</oldest-netty.tests>
+    <oldest-netty.tests>ClientPortProbeTest,HttpListenerTest,ModulePathTest</oldest-netty.tests>
   </properties>
 
   <dependencies>

@@ -4,6 +4,7 @@ import io.github.multipaxos.client.port.OpenPorts;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.parse.Values;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import java.net.InetAddress;
 import java.util.Map;
 
 /**
@@ -42,9 +43,10 @@ final class ClientPortProbe {
    * Returns whether a query asks for the port, and the port is not open. Other parameters are
    * ignored, because some balancers add their own.
    *
+   * @param local where the request has arrived, and so where its sender would look for the port
    * @throws IllegalArgumentException if {@code serving} is neither true nor false
    */
-  boolean holdsBack(String query) {
+  boolean holdsBack(String query, InetAddress local) {
     boolean isAsked =
         new QueryStringDecoder(query, /* hasPath= */ false)
             .parameters().entrySet().stream()
@@ -52,6 +54,6 @@ final class ClientPortProbe {
                 .flatMap(it -> it.getValue().stream())
                 .anyMatch(it -> it.isEmpty() || Values.bool(it));
     int port = awaitedPort;
-    return isAsked && port != NONE && !OpenPorts.has(port);
+    return isAsked && port != NONE && !OpenPorts.has(local, port);
   }
 }

@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.CharacterCodingException;
@@ -111,6 +112,13 @@ final class Exchange {
     return connection.channel().remoteAddress() instanceof InetSocketAddress address
         ? address.getHostString()
         : "unknown";
+  }
+
+  /** Returns the address of this machine at which the request has arrived. */
+  InetAddress localAddress() {
+    return connection.channel().localAddress() instanceof InetSocketAddress address
+        ? address.getAddress()
+        : InetAddress.getLoopbackAddress();
   }
 
   /** Returns the thread that serves the connection, and all others of its port. */

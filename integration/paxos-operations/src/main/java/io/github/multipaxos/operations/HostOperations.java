@@ -53,8 +53,8 @@ public final class HostOperations {
    * <p>The health of a host, for liveness and readiness probes. Thread-safe.
    *
    * <p>A host is <b>live</b> unless it or its main group has stopped, a running group is blocked,
-   * or the restore of a starting group hangs. Other stopped groups do not count, because one bad
-   * command would then restart every host.
+   * or the restore of any group hangs. Other stopped groups do not count, because one bad command
+   * would then restart every host.
    *
    * <p>A host is <b>ready</b> if its main group is, or any group if it has no main group, and each
    * running group has been ready once. A new group beside older ones does not count: it needs all

@@ -186,7 +186,7 @@ public final class NodeMetrics implements AutoCloseable {
   private void addHealth() {
     gauge(
         "paxos.live",
-        "1 if the node is live: it has not stopped, and is not blocked",
+        "1 if the node is live: it has not stopped, is not blocked, and no restore hangs",
         it -> oneIf(it.health().isLive()));
     gauge(
         "paxos.ready",

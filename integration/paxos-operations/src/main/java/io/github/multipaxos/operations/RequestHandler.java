@@ -130,8 +130,10 @@ final class RequestHandler {
 
   private HttpAnswer withClientPort(HttpAnswer readiness, Exchange exchange, boolean isAllowed) {
     try {
-      if (clientPort.holdsBack(exchange.rawQuery()) && readiness.code() == 200) {
-        String reason = "the application has not started a ClientServer on serve.listen yet\n";
+      if (clientPort.holdsBack(exchange.rawQuery(), exchange.localAddress())
+          && readiness.code() == 200) {
+        String reason =
+            "no ClientServer of this process listens on the port of serve.listen at this address\n";
         return new HttpAnswer(503, TEXT, "not ready\n" + (isAllowed ? reason : ""));
       }
       return readiness;

@@ -18,7 +18,7 @@ final class StartMetrics implements AutoCloseable {
 
   /** A registry keeps the first description of a name, so these are those of a node. */
   private static final String LIVE_MEANING =
-      "1 if the node is live: it has not stopped, and is not blocked";
+      "1 if the node is live: it has not stopped, is not blocked, and no restore hangs";
 
   private static final String READY_MEANING =
       "1 if the node is ready: it knows a leader, has disk space, and is not far behind";

@@ -12,6 +12,7 @@ import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -157,7 +158,9 @@ public final class ServerProcess {
                 node -> closeEarlyStatus = OperationsServer.whileStarting(node, it)));
     try (RunningServer started = starter.start()) {
       running = started;
-      OpenPorts.add(started.port()); // The port may belong to a server with another protocol.
+      // The port may belong to a server with another protocol. It stays open as long as the
+      // process.
+      OpenPorts.add(new InetSocketAddress(started.port()));
       String page = status.isEmpty() ? "" : " status=" + started.serveStatus(status.get());
       closeEarlyStatus.run(); // With port 0, the final server has not taken its place.
       // Scripts wait for the line below, which therefore keeps its word.

@@ -28,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -73,6 +74,7 @@ final class Acceptor {
   private final AtomicInteger closedLanes = new AtomicInteger();
   private volatile @Nullable SSLContext context;
   private volatile @Nullable Channel listener;
+  private volatile @Nullable InetSocketAddress served;
   volatile int port;
 
   /** The connections of one event loop, which alone uses them. */
@@ -197,7 +199,8 @@ final class Acceptor {
     listener = bound.channel();
     InetSocketAddress actual = (InetSocketAddress) bound.channel().localAddress();
     port = actual.getPort();
-    OpenPorts.add(port);
+    served = actual;
+    OpenPorts.add(actual);
     var unusedTicks =
         loop.scheduleWithFixedDelay(this::tick, 0, Pulse.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     if (tls != null) {
@@ -315,7 +318,7 @@ final class Acceptor {
       doors.all().forEach(it -> Ports.of(it.gate.endpoint().node()).removeCertificate(certificate));
       Channel listening = listener;
       if (listening != null) {
-        OpenPorts.remove(port);
+        Optional.ofNullable(served).ifPresent(OpenPorts::remove);
         var _ = listening.close();
       }
       RejectedException why = new RejectedException(ErrorCodes.STOPPED, "the server is closing");
