@@ -5,6 +5,8 @@
 enabled: true
 
 # Takes the place of the release's name in all names, and of RELEASE below. It also names the volumes, so it cannot change.
+# helm upgrade refuses a change, except while the fleet is disabled, or if you change an existing value and the alias
+# together. helm template and the admission policies cannot refuse it.
 fullnameOverride: ""
 
 # The number of pods, and of voters.

@@ -40,6 +40,10 @@ import java.util.zip.CRC32C;
  * that fencing tokens keep rising. Each member gets a new node id, so that the commands of old and
  * new members are never confused.
  *
+ * <p>{@code paxos restore} refuses a clock that is behind the backup, unless it gets {@code
+ * --trust-clock}. The replicated clock never goes back, so it then stays ahead until the real one
+ * has caught up.
+ *
  * @param cluster the cluster that the backup belongs to
  * @param node the node that took the backup
  * @param slot the last slot whose commands are reflected in the backup

@@ -26,6 +26,8 @@ import java.util.Set;
  * the node waits only five seconds for a call, so the store's own {@code close} must wait for it or
  * be safe during it.
  *
+ * <p>A node with a store does not check whether a new release can read the types of the state.
+ *
  * <p>A wrapper around a store must forward the optional methods too.
  *
  * <h2>Files that are already in the store</h2>
@@ -45,6 +47,10 @@ import java.util.Set;
  * be ahead of the node's own log. Until the log has caught up, the node is not ready, and reads
  * wait. Watches that resume before the mark get a gap.
  *
+ * <p>If a replica has diverged, copy its store to a safe place before you repair it, because it may
+ * be the one with the correct state. If you then delete its snapshots, delete its store too.
+ * Otherwise it could continue from the mark in the diverged store.
+ *
  * <h2>Sessions and other wrappers</h2>
  *
  * <p>Only snapshots have the state of a wrapper, so each start restores the store. To spare that
@@ -53,6 +59,35 @@ import java.util.Set;
  * snapshot would copy more than 256 MiB, if the disk is full, or if snapshots are taken only on
  * request. Neither does it while the state is in doubt, as that of a new release is until a
  * majority runs the release.
+ *
+ * <h2>Long reads</h2>
+ *
+ * <p>No command is applied while a query runs, so a long query delays every write. Use a
+ * linearizable query only to open an iterator that is a snapshot of the store, and read that
+ * iterator on your own thread. The result is linearizable, and commands are applied meanwhile.
+ * {@code RocksStore.scan} in the example {@code paxos-rocksdb} works like this.
+ *
+ * <p>The node may restore the store during such a read. Close the open iterators in {@link
+ * #restoreFrom}, and repeat the read with the new state, so the reader must have no side effects.
+ * Let the caller close the iterators in all other cases, because a query can run twice, or after
+ * its read has timed out.
+ *
+ * <h2>Moving a state from the heap to a store</h2>
+ *
+ * <p>A cluster with a plain state machine can gain a store in a new release of the application, one
+ * member at a time. Members that still run the old release would stop if they received a snapshot
+ * with files. So the new release must write snapshots in the old format until all members are
+ * upgraded:
+ *
+ * <ol>
+ *   <li>Declare a new {@linkplain StateMachine#newestCommandVersion command version} in the new
+ *       release.
+ *   <li>While the old command version is active, let {@link StateMachine#snapshot} write the state
+ *       in the old format, and let {@link #linkInto} provide no files.
+ *   <li>When {@link StateMachine#restore} gets a snapshot in the old format, let it load the data
+ *       into the store. The store is empty at that point, because the node has first called {@link
+ *       #restoreFrom} with an empty directory.
+ * </ol>
  *
  * <h2>Disk space</h2>
  *

@@ -23,9 +23,21 @@ import java.util.stream.Stream;
  * store on disk has lasted a day. A failure of another node never affects this node's liveness,
  * because restarting this node would not fix it.
  *
- * <p><b>Ready</b> means that the node answers clients: it knows a leader that gets its proposals
- * chosen, is behind by no more than a quarter of {@link PaxosConfig#operationTimeout}, and can
- * write to its disk.
+ * <p>While a node starts, it is not ready, and it is live unless the start hangs. The reading of
+ * its snapshot then has the same limit. Any other step, such as reading the log, may last a day.
+ *
+ * <p><b>Ready</b> means that the node answers clients. All of these conditions must hold:
+ *
+ * <ul>
+ *   <li>The node knows a leader. If it leads itself, it is connected to a quorum.
+ *   <li>It has processed events within the last 2 seconds.
+ *   <li>It has caught up since its start or a network partition. It may then be behind by a quarter
+ *       of {@link PaxosConfig#operationTimeout}, but by no more than {@link #MAX_SLOTS_BEHIND}.
+ *   <li>It is not fetching a snapshot.
+ *   <li>No slot in which it has voted has lacked a quorum for longer than {@link #MAX_STALL}.
+ *   <li>It has none of the warnings {@link NodeWarning#SHORTAGE}, {@link NodeWarning#NOT_JOINED},
+ *       {@link NodeWarning#DOWNLOAD_FAILED} and {@link NodeWarning#STATE_DISPUTED}.
+ * </ul>
  *
  * @param isLive whether the node is running and processes events
  * @param isReady whether clients should use this node

@@ -149,7 +149,8 @@ public final class NodeWarning {
    * NodeDetails#pacingMember slowed} for it, or not enough. This node stays ready.
    *
    * <p>A member that lags leads only if no other member can. Only its own status shows how much it
-   * has yet to apply.
+   * has yet to apply. If a joining member is silent, check that it has been started, and that the
+   * others can reach its address.
    */
   public static final String LAGGING_PEER = "LAGGING_PEER";
 
@@ -157,12 +158,19 @@ public final class NodeWarning {
    * This node leads, and the writers have been {@linkplain NodeDetails#pacingMember slowed} for a
    * minute, so that the member {@link #peer} catches up or keeps up. The message says how slow that
    * member is. This node stays ready.
+   *
+   * <p>The pacing for a member that has started ends within five minutes. To end it at once, stop
+   * that member, if the others are a majority without it. If a majority needs the member, the
+   * pacing lasts as long as the load exceeds the member's speed.
    */
   public static final String WRITERS_PACED = "WRITERS_PACED";
 
   /**
    * This node cannot carry out an {@linkplain PaxosNode#erase erasure}, so deleted data stays in
    * its files. It stays ready, and keeps trying.
+   *
+   * <p>Depending on the cause in the message, make room for two new snapshots, start the members
+   * that are down, or complete the deployment.
    */
   public static final String NOT_ERASED = "NOT_ERASED";
 
@@ -180,6 +188,9 @@ public final class NodeWarning {
    * A timer of a {@code TableMachine} has been due for a minute without advancing. It schedules
    * itself again for a time that has passed, or its handler cannot keep up. Commands keep at least
    * half of the time, but later timers may wait.
+   *
+   * <p>A period of zero has this effect. Validate periods in the commands that schedule timers, and
+   * deploy that check with a new {@linkplain StateMachine#newestCommandVersion command version}.
    */
   public static final String TIMER_STALLED = "TIMER_STALLED";
 

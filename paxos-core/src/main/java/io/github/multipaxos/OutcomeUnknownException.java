@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If applying the command twice would do harm, send it through a client, or give it an id by
  * which the state machine recognizes a repetition. A read cannot make a retry safe, because the
  * first attempt may be applied after that read.
+ *
+ * <p>If the library has repeated a command after an unknown outcome, and that retry was rejected,
+ * the outcome is still unknown. The code can then be that of the rejection.
  */
 public final class OutcomeUnknownException extends PaxosException {
   private static final long serialVersionUID = 2L;

@@ -526,6 +526,10 @@ public final class PaxosConfig {
     /**
      * Sets the maximum total size of decrees in flight; default 8 MiB. A larger window raises the
      * throughput of large commands when latency is high, but uses more memory.
+     *
+     * <p>The leader sends at most this many bytes, and then waits for a majority to answer. So
+     * raise the value if you write much data over a long distance, and keep the setting {@code
+     * outbound-bytes} above it.
      */
     public Builder windowBytes(long windowBytes) {
       this.windowBytes = windowBytes;
@@ -604,6 +608,10 @@ public final class PaxosConfig {
      * seconds on commands since the last one, and five times as long as that one took. Unless it is
      * 0, a {@code TableMachine} takes one when its command version has risen and its migrations
      * have finished.
+     *
+     * <p>With 0, the growth of the log causes no snapshot either. A node also takes snapshots when
+     * you ask for one, and for an {@link Erasure}. {@link DiskState} says when closing a node takes
+     * one.
      */
     public Builder snapshotBytes(long snapshotBytes) {
       this.snapshotBytes = snapshotBytes;
@@ -622,6 +630,15 @@ public final class PaxosConfig {
     /**
      * Sets the duration of leader leases; default zero, which disables them. A longer lease stays
      * valid over longer gaps between heartbeats, but delays the replacement of a crashed leader.
+     *
+     * <p>To shorten or disable leases, change the setting {@code lease-duration}, and restart the
+     * members one at a time. Leave each member stopped for at least the old duration. Otherwise the
+     * member could help to elect a new leader while the old leader's lease is still valid, and the
+     * old leader could return stale data.
+     *
+     * <p>Leave leases off on machines that may be suspended or migrated live. The leader's clock
+     * may stand still while its machine is paused, so the leader could take an expired lease for
+     * valid.
      */
     public Builder leaseDuration(Duration leaseDuration) {
       this.leaseDuration = leaseDuration;
@@ -657,6 +674,9 @@ public final class PaxosConfig {
      * command version}. It keeps the first command version if a member fails before that, or if the
      * delay is zero and the state machine still has that version. The data of an earlier release is
      * raised to level 14 at once, whatever the delay is, because no lower level is served.
+     *
+     * <p>While a member of 6a99f207 leads a cluster below level 14, the members of this release
+     * vote, but are not ready. Level 14 does not prevent a rollback, because 6a99f207 supports it.
      */
     public Builder upgradeDelay(Duration upgradeDelay) {
       this.upgradeDelay = upgradeDelay;

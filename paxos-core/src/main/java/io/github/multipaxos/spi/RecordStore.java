@@ -16,6 +16,9 @@ import java.util.function.Consumer;
  * <p>All methods may block. One thread writes, while others read and compact. If a write or a
  * compaction throws, the node stops. So it does if it cannot read a decree that it must apply. A
  * failed read for a peer is only logged, and the peer asks another member.
+ *
+ * <p>The snapshots stay files in the directory of the log. Unlike with a {@link DurableLog} of your
+ * own, they link the files of a state on disk instead of copying them.
  */
 public interface RecordStore extends Closeable {
 

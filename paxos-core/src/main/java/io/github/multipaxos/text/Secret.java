@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * A password: a text or variable, or the first line of a file. A byte order mark before it and line
  * breaks after it do not count, nor do spaces at the end of a file's line. Neither {@link
  * #toString} nor an exception of this class contains it. Immutable.
+ *
+ * <p>Quotes in a password file belong to the password.
  */
 public final class Secret {
 

@@ -50,7 +50,8 @@ import picocli.CommandLine.Parameters;
           + " not to its descendants. QUIT is passed on only on Linux."
           + " If the command ends after one of the first four, or with a"
           + " code from 129 to 192, its descendants get SIGTERM, and the lock is held until they"
-          + " have ended.",
+          + " have ended. After any other end, processes that the command has left in the"
+          + " background keep running without the lock.",
       "",
       "After Ctrl-Z, all these processes are suspended, and the lock expires. After"
           + " SIGKILL, a watchdog kills the command and its descendants. Descendants are looked"

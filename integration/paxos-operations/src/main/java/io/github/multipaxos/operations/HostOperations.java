@@ -53,13 +53,21 @@ public final class HostOperations {
    * <p>The health of a host, for liveness and readiness probes. Thread-safe.
    *
    * <p>A host is <b>live</b> unless it or its main group has stopped, a running group is blocked,
-   * or the restore of any group hangs. Other stopped groups do not count, because one bad command
-   * would then restart every host.
+   * or the start or the restore of a group hangs, by the limits of {@link NodeHealth}. Other
+   * stopped groups do not count, because one bad command would then restart every host.
    *
-   * <p>A host is <b>ready</b> if its main group is, or any group if it has no main group, and each
-   * running group has been ready once. A new group beside older ones does not count: it needs all
-   * hosts, so a rolling restart that adds it must not wait for it. In a fleet, a host is also not
-   * ready until it votes in every group that the fleet has founded.
+   * <p>A host is <b>ready</b> if it is live, and all of these conditions hold:
+   *
+   * <ul>
+   *   <li>Its main group is ready, or any group if it has no main group.
+   *   <li>Each running group has been ready once. A new group beside older ones does not count: it
+   *       needs all hosts, so a rolling restart that adds it must not wait for it.
+   *   <li>No group is restoring its snapshot at its start.
+   *   <li>The host is not still joining a group, and no group has two histories.
+   *   <li>In a fleet, the host votes in every group that the fleet has founded. In the first minute
+   *       after its start, it also waits for a direct link to each host that it reaches only
+   *       through another.
+   * </ul>
    */
   public static Supplier<NodeHealth> health(PaxosHost host) {
     return new HostProbes(new PaxosHostView(host))::health;

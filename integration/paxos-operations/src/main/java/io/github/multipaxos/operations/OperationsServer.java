@@ -44,6 +44,24 @@ import java.util.function.Supplier;
  * password, a client needs a certificate from a trusted authority with a subject alternative name
  * {@code URI:paxos://CLUSTER/NAME}, or the very certificate of this server. {@code NAME} is the id
  * of a member, or any word for an operator. {@code CLUSTER} is the name that the status shows.
+ *
+ * <p>For a node or a group that is still starting, {@code /metrics} has only {@code paxos_live},
+ * and {@code paxos_ready} with the value 0. A host has these two for itself until it starts its
+ * first group. The metrics of the process are there too.
+ *
+ * <p>The status and the metrics list the work of the library as these types of requests:
+ *
+ * <ul>
+ *   <li>{@code paxos:read} is the function of a {@code Replica.read}
+ *   <li>{@code paxos:rows} is a page of {@linkplain #showRows rows}
+ *   <li>{@code paxos:timers} is the handler of a timer, or an {@code onTime} of a {@code
+ *       RecordMachine} that has polled a due timer
+ *   <li>{@code paxos:session-end} is {@code onSessionEnd}
+ *   <li>{@code paxos:migration} is a step of a migration
+ *   <li>{@code paxos:outbox} is the removal of delivered rows
+ *   <li>{@code paxos:sessions} is the upkeep of sessions and of the clock, and the retries that a
+ *       session answers itself
+ * </ul>
  */
 public final class OperationsServer implements AutoCloseable {
 
@@ -227,6 +245,20 @@ public final class OperationsServer implements AutoCloseable {
    *
    * <p>The logger {@code io.github.multipaxos.operations.rows} notes each page that is read, with
    * its table and the client's address, and without any key or value.
+   *
+   * <p>A page of rows ends after 1,000 rows, with the row that brings it to about 256 KiB, and
+   * after 100 ms if it has 100 rows. To go back from a later page, send its header {@code
+   * Paxos-Previous} as {@code after}, and invert {@code reverse}. A web page of another site cannot
+   * read the rows.
+   *
+   * <p>A row may have a 64th of the member's heap as JSON, but at least 1 MiB and at most 64 MiB. A
+   * page ends before a larger row, and the request for that row gets the status 409. The command
+   * {@code paxos export} shows rows of any size.
+   *
+   * <p>In CSV, the apostrophe that guards against a formula is also put after a semicolon, a tab or
+   * a line break within a text, because some spreadsheets begin a cell there. A spreadsheet keeps
+   * only 15 digits, so a longer whole number, or a text of such digits, is written as {@code
+   * ="1799424000000001"}. A decimal stays a number.
    */
   public void showRows() {
     rows.switchOn();

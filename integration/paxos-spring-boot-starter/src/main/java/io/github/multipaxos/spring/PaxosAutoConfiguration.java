@@ -62,6 +62,9 @@ import org.springframework.context.annotation.Import;
  *       doubt.
  * </ul>
  *
+ * <p>To deliver an outbox, call {@code Replica.deliver} in a bean method, and return the {@code
+ * Registration} that the call gives you.
+ *
  * <p>AOP advice around {@code apply} runs on every replica, so it must not change the outcome of a
  * command. The library calls the handlers of timers directly, without the proxy.
  *
@@ -93,6 +96,9 @@ import org.springframework.context.annotation.Import;
  * indicator {@code paxos} says why the member is not ready. Micrometer gets the metrics of the
  * member and of its lock service. A remote client registers only the gauge {@code
  * paxos.client.safe}, which is 1 while its session is known to be alive.
+ *
+ * <p>Without a web server, declare an {@code ApplicationRunner} that calls {@code
+ * Replica.awaitStop}, so that a failure of the member ends the process.
  *
  * <p>If the host of a fleet fails, the application closes, and the process exits with the code 3.
  * So does an application without a web server and without {@code spring.main.keep-alive} when its
@@ -140,6 +146,19 @@ import org.springframework.context.annotation.Import;
  * of {@code spring.transaction.default-timeout}, or else 60 s. Each database gets an {@code
  * EnlistingDataSource} with {@code paxos.transactions.max-connections} connections. A method with
  * {@code REQUIRES_NEW} needs a second connection while its caller keeps the first.
+ *
+ * <p>If you build a second {@code EntityManagerFactory}, use Spring Boot's builder, and call {@code
+ * jta(true)} on it. Without that call, the persistence unit is <em>resource-local</em>, and cannot
+ * take part in the atomic commit.
+ *
+ * <p>You can keep a transaction manager of your own for a database without JPA entities, for a
+ * resource-local unit, or for a resource that does not support XA. Annotate that manager with
+ * {@code @Fallback}, and give its bean a name other than {@code transactionManager}. Its
+ * transactions commit on their own, outside the atomic commit.
+ *
+ * <p><b>Load and change the entities of a resource-local unit in a transaction of that unit's own
+ * manager.</b> If you change them in a transaction of the starter's manager, the changes can be
+ * lost. The starter cannot notice all such changes.
  *
  * <p>If a manager of your own uses one of your XA databases, its transactions fail inside a
  * transaction of the starter's manager. If the starter notices that its transaction has changed an

@@ -203,6 +203,9 @@ public final class RocksStore implements DiskState, Closeable {
    * again with the new state, so it must have no side effects and must let exceptions pass. While
    * it runs, the files that it may need keep their space on the disk.
    *
+   * <p>The query of the node only opens an iterator, which is a snapshot of the database. This
+   * method closes it, because a query can run twice, or after its read has timed out.
+   *
    * @param node the node that has this store
    * @param from the first key; keys are ordered by their bytes in UTF-8
    * @param to the key before which the range ends

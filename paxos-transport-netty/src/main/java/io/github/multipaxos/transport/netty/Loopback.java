@@ -45,6 +45,7 @@ public final class Loopback {
 
   /**
    * Returns members with the ids 1 to {@code size}, each with a {@linkplain #freePort free port}.
+   * Call it once for a cluster, and give the result or its {@code toString()} to every member.
    *
    * @throws IllegalArgumentException if {@link Members} does not allow that many or that few
    *     members

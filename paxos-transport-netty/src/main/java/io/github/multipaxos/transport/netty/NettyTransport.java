@@ -38,6 +38,9 @@ import java.time.Duration;
  * dependency whose classes were generated for version 4 then fails with a {@code
  * NoClassDefFoundError} for {@code RuntimeVersion}.
  *
+ * <p>The module {@code paxos-replica} brings the latest version of protobuf-java, and the modules
+ * below it bring 3.25.5.
+ *
  * <p>{@code jlink} does not accept protobuf-java, because that jar is an automatic module. Link
  * only the modules of the JDK into the image, and put the jars on the module path.
  *
@@ -47,6 +50,10 @@ import java.time.Duration;
  * --enable-native-access=io.netty.common}, and {@code rocksdbjni} for tables on disk. It also warns
  * that protobuf-java uses {@code sun.misc.Unsafe}. Use protobuf-java 4.36.2 or later, or add {@code
  * --sun-misc-unsafe-memory-access=allow}.
+ *
+ * <p>If Netty is in a war or another nested archive, the library sets the system property {@code
+ * io.netty.jfr.enabled} to {@code false}, unless you have set it. Netty's events for the Flight
+ * Recorder would keep each deployment in memory.
  *
  * <p>The library does not change the JVM's cache of host names, because that affects the whole
  * process. The JVM reads the security properties {@code networkaddress.cache.ttl} and {@code

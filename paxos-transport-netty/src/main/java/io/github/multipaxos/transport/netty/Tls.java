@@ -59,6 +59,29 @@ import org.jspecify.annotations.Nullable;
  * <p>The members replace each open connection once, in the last third of the certificate's
  * lifetime, without losing a message. Neither the expiry of a certificate nor the removal of a CA
  * closes an open connection.
+ *
+ * <p>If changed files are unusable, the member keeps its old certificate, and logs a warning with
+ * the reason. A member whose certificate has expired cannot open new connections, and does not
+ * start.
+ *
+ * <h2>Changing the CA</h2>
+ *
+ * <p>A certificate cannot be revoked, so change the CA if somebody may have copied a key:
+ *
+ * <ol>
+ *   <li>On every member, append the certificate of the new CA to the file that {@code
+ *       tls.ca-cert-file} names. Do the same wherever the {@code paxos} command or Prometheus has a
+ *       copy of that file.
+ *   <li>Replace the certificate and the key of each member and each operator by ones from the new
+ *       CA.
+ *   <li>Restart the members one at a time, so that all connections use the new certificates.
+ *   <li>Remove the old CA from the file on every member. If a key was stolen, restart the members
+ *       again, because open connections stay open.
+ * </ol>
+ *
+ * <p>To change the clients' CA, follow the same steps with the files for {@code serve.tls.*}, and
+ * with the files of every client. A client without a certificate of its own reads the CA's file
+ * only once, so restart it after the first and after the last step.
  */
 public final class Tls {
 

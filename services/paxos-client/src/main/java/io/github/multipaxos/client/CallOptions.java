@@ -55,6 +55,13 @@ public final class CallOptions {
    * SessionLimits.maxResultBytes}, if a later release cannot read it, and after an erasure. An
    * erased refusal keeps its code.
    *
+   * <p>A component that a release adds to a command causes no {@code KEY_USED} while it is empty or
+   * has its default. To find the first command of a key, run {@code paxos log dump DIRECTORY
+   * --contains KEY}.
+   *
+   * <p>Keys count towards the size of the tables, with about 55 bytes each plus the result. Use a
+   * few fixed retentions, because a key that expires alone in its second takes three times as much.
+   *
    * <p>The status shows the keys as the tables {@code paxos:used}, {@code paxos:expiring} and
    * {@code paxos:outcomes}. A full cluster still answers repeats, but takes a new key only for a
    * command that shrinks your own tables or is urgent.

@@ -15,7 +15,8 @@ import java.lang.annotation.Target;
  * maps need no default: they are empty.
  *
  * <p>The value decides what old commands do, so it must never change. A release that changes it
- * stops.
+ * stops. That also holds for a component of a result or an event. To give such a component another
+ * default or another type, add a new component, and remove the old one when no client reads it.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

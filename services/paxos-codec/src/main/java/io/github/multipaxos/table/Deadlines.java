@@ -23,6 +23,9 @@ import java.util.OptionalLong;
  * timers faster than those fire. To check whether a timer is already due, a command can compare
  * {@link #deadlineMillis} with {@code at.timeMillis()}.
  *
+ * <p>Repeating timers take time from the commands. So if your customers choose the period of one,
+ * refuse a period that is too short.
+ *
  * <p>The leader tries the handlers of a backlog or a long job before their turn, and undoes that.
  * So a handler may be called more often than its timer fires. While the tables are full, timers
  * that go on adding to them are slowed more and more, and later timers wait behind them.

@@ -75,6 +75,8 @@ import java.util.NavigableMap;
  *   <li>{@code count()} runs the side effects of a range's stream, such as those of {@code peek}.
  *       In the heap, Java may skip them.
  *   <li>The function of an index also runs when the index is read, on the thread that reads.
+ *   <li>A row that is in no cache costs a read from the disk, and commands run one at a time.
+ *   <li>Each idempotency key still takes 16 bytes of heap until it expires.
  * </ul>
  *
  * @param <K> the type of the keys

@@ -36,6 +36,12 @@ import javax.transaction.xa.XAResource;
  *
  * <p>For each database, the library opens one connection for the resolver and one for each
  * concurrent transaction. It closes a connection after a minute without use.
+ *
+ * <p>Do not use locks or configuration keys whose names begin with {@code xa/}, because this class
+ * reserves them.
+ *
+ * <p>If your processes log in to PostgreSQL as different users, allow each user to {@code SET ROLE}
+ * to the roles of the others. Otherwise a resolver cannot finish their branches.
  */
 public final class AtomicCommit implements AutoCloseable {
 

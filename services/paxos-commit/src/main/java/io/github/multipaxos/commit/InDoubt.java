@@ -224,8 +224,8 @@ public final class InDoubt {
    *
    * <p>A branch can be {@code heuristic} because of a manual action, your own SQL, a failover or
    * the database itself. After a {@code failover}, the old primary may have committed the branch,
-   * and the library may then have deleted the decision. {@code docs/use/commit.md} says what to do
-   * about each note.
+   * and the library may then have deleted the decision. {@code paxos in-doubt --help} says what to
+   * do about each note.
    */
   public String note() {
     return note;

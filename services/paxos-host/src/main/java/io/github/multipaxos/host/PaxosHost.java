@@ -49,6 +49,26 @@ import java.util.function.Consumer;
  * of a lost replica gets a higher <em>generation</em>: on host 3, generation 1 has the id 10003.
  * The group's leader chooses that id.
  *
+ * <p>The setting {@code groups.NAME.data} gives a group another directory, but moves no files. If
+ * the group already has data, stop the host, and move the directory {@code groups/NAME} to the new
+ * place yourself. Otherwise the group refuses to start.
+ *
+ * <h2>Removing a group</h2>
+ *
+ * <p>These steps delete the data of the group {@code NAME}:
+ *
+ * <ol>
+ *   <li>On every host, including any witnesses, deploy a program that does not start the group.
+ *   <li>On every host, delete {@code groups/NAME} in the data directory. If you have set {@code
+ *       groups.NAME.data}, delete the directory that this setting names instead.
+ *   <li>Then, on every host, delete the files {@code NAME.group}, {@code NAME.elsewhere} and {@code
+ *       NAME.anew} from the folder {@code host} in the data directory. The host uses these files to
+ *       remember that it has run the group. Some of them may not exist.
+ * </ol>
+ *
+ * <p>Do not skip a host. As long as one host of a fleet has the group's directory, the fleet
+ * expects every new host to run the group.
+ *
  * <h2>Failures</h2>
  *
  * <ul>
@@ -324,6 +344,9 @@ public interface PaxosHost extends AutoCloseable {
    * {@linkplain PaxosNode#close Closes} all groups at once, within one {@link
    * PaxosConfig#closeTimeout}, and then releases the port, the threads and the directory. On a
    * thread of the host, it returns at once. Further calls only wait for the first.
+   *
+   * <p>Also call it if the start of a group throws, because an open status port keeps the process
+   * alive.
    */
   @Override
   void close();

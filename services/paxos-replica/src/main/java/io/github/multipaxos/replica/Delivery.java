@@ -30,6 +30,16 @@ import java.util.NavigableMap;
  * <p>A consumer that needs several statements in one transaction of PostgreSQL should set {@code
  * idle_in_transaction_session_timeout}, which ends the transaction of a frozen leader.
  *
+ * <p>In a {@link TestCluster}, call {@code deliver} on all three replicas, because any of them may
+ * lead.
+ *
+ * <h2>After a restore</h2>
+ *
+ * <p>Rows that were in the outbox at the time of the backup are delivered again. Newer rows are
+ * lost if they had not been delivered, and otherwise stay in the receiver, although the restored
+ * cluster does not know their commands. The keys keep rising over a restore, so the receiver
+ * accepts the new rows. {@link io.github.multipaxos.Tokens} has the limits of that.
+ *
  * @param <V> the type of the rows
  */
 @FunctionalInterface

@@ -5,6 +5,32 @@ import io.github.multipaxos.Moment;
 /**
  * Brings one row of a table into its new form; see {@link TableMachine#declareMigration}.
  *
+ * <h2>Changing a component of a row</h2>
+ *
+ * <p>To change the type of one component, fill a new component from it. To split a record, let the
+ * function copy the component into a new table. In both cases, keep the old component until you
+ * have deleted the old code, and list it in {@code RemovedComponents} only in a later release.
+ * Members cannot compare the values of a table while its rows lose a component, so only the build
+ * would then notice that the release has kept the wrong branch.
+ *
+ * <h2>Deleting the old code</h2>
+ *
+ * <p>{@link TestCluster#checkReleases} replays a saved rehearsal from the end of its migrations,
+ * and refuses a release that has kept the wrong branch. It also names the saved files of earlier
+ * versions, which you can then delete. To restore a backup from before the end of the migrations,
+ * you need a release that still has them.
+ *
+ * <p>The release that deletes a migration, and no later one, may require a component that was an
+ * {@code Optional} or nullable, and that the migration has filled. These conditions apply:
+ *
+ * <ul>
+ *   <li>Every row must have the component. Otherwise the member does not start, names the row, and
+ *       keeps its data.
+ *   <li>A collection stays as it is declared. So does a record that a command contains, so give
+ *       such a command a record of its own.
+ *   <li>An idempotency key whose stored result lacks the component answers {@code RESULT_LOST}.
+ * </ul>
+ *
  * @param <K> the type of the table's keys
  * @param <V> the type of its values
  */

@@ -135,6 +135,18 @@ import org.jspecify.annotations.Nullable;
  * constructor that trims a string changes your data without an error. A comparison with replicas on
  * the previous release reveals that, so deploy one member at a time.
  *
+ * <p>A restart does not change a state that follows this pattern:
+ *
+ * <ul>
+ *   <li>Build the state from {@code LinkedHashMap}s with immutable keys.
+ *   <li>Use immutable records as values, and keep hash collections out of them. To change a value,
+ *       put a new record.
+ *   <li>To look up values by an attribute other than their key, use a second map as an index. Store
+ *       the keys of the first map in it, and not the values.
+ *   <li>Never put the same mutable collection in two places, and copy no hash collection into the
+ *       state.
+ * </ul>
+ *
  * <h2>Size</h2>
  *
  * <p>To compare a state of more than 256 entries, each replica copies it. Every 64 bytes of a
@@ -150,6 +162,23 @@ import org.jspecify.annotations.Nullable;
  * entries, the replicas then do not compare the order of their maps and sets. Above 8,000 entries,
  * they check the state only when they take a snapshot, which does not notice a constructor that
  * reorders a collection.
+ *
+ * <h2>Moving to tables</h2>
+ *
+ * <p>A cluster becomes one of a {@link TableMachine} only if you restore its backup into a new
+ * cluster; {@code docs/use/record-machine.md} has the steps. A member whose base class differs from
+ * the cluster's stops, and its data stays intact.
+ *
+ * <ul>
+ *   <li>Tables allow null only inside a value, where you declare {@code @Nullable}. They allow no
+ *       strings with unpaired surrogates. If a row breaks these rules, the replica refuses to
+ *       start, and the error names that row.
+ *   <li>If a component of the state is a list or a set, the whole collection becomes the value of
+ *       one {@code Cell}. After the move, a command can copy the elements into a table.
+ *   <li>A component of the state that has a {@code @DefaultValue} cannot move. Replace it before
+ *       the move: add an {@code Optional} component, let a command fill it, and remove the old
+ *       component.
+ * </ul>
  *
  * @param <S> the type of the state
  * @param <C> the type of commands, and of the queries of clients

@@ -99,7 +99,21 @@ import org.jspecify.annotations.Nullable;
  * a new process. So near the second limit, a call can succeed on one member and fail on another,
  * and the member that differs stops. Also run all members with the same {@code -ea} flags. If the
  * stack overflows while the JVM initializes a class, that class stays unusable, and the member
- * stops with a {@code NoClassDefFoundError}.
+ * stops with a {@code NoClassDefFoundError}. Restart it with a larger {@code java -Xss}.
+ *
+ * <p>A member logs {@code has overflowed tables.stack} for each call that fails in this way. If
+ * only some members log that, or one logs it only before or after a restart, make the stopped
+ * member repeat what the majority did:
+ *
+ * <ul>
+ *   <li>If the call has succeeded on the majority, restart the member with four times its {@code
+ *       tables.stack}. Add the other calls that have overflowed the stack to its setting {@code
+ *       fail-calls}, because they might now succeed.
+ *   <li>If the call has failed on the majority, add the {@code name} from that log line to {@code
+ *       fail-calls}, and restart the member.
+ * </ul>
+ *
+ * <p>Every member that restarts needs the same settings, until the slot has left its log.
  *
  * <h2>Other threads</h2>
  *
@@ -136,6 +150,9 @@ import org.jspecify.annotations.Nullable;
  * machine, unless that lets the tables of the process exceed 70 % of the heap. A member asks for
  * that setting at its start if the runtime lacks the module {@code java.management}. Tables on disk
  * are full when the disk is short of room.
+ *
+ * <p>If a member stays full although other data has left its heap, run {@code jcmd PID GC.run}
+ * there. That collection pauses the member.
  *
  * <p>While the tables of a voter are full, a member tries each command before it proposes it: it
  * runs {@code apply}, and undoes the call. If the tables had grown, by even one byte, the command

@@ -55,7 +55,7 @@ public final class CoordinationServer implements Callable<Integer> {
           Flag.of(
               "--advertise ADDRESSES",
               "serve.addresses",
-              "Where clients reach the members: id=host:port,id=host:port,..., or in a fleet a template such as lock-{}.example.com:7101. Default: the host of each member with --port; if members share a host, with a port that is as far from its port in --members as here."),
+              "Where clients reach the members: id=host:port,id=host:port,..., or in a fleet a template such as lock-{}.example.com:7101. Needed if their ports for clients differ, or behind NAT. Default: the host of each member with --port; if members share a host, with a port that is as far from its port in --members as here."),
           Flag.of(
               "--password-file FILE",
               "serve.password-file",

@@ -4,6 +4,8 @@ package io.github.multipaxos.client.member;
  * Decides what a remote client or a caller over HTTP may do. The methods run on the threads that
  * serve all clients, so they must be quick and thread-safe. An exception denies the request.
  *
+ * <p>The requests of a member's own client are not checked.
+ *
  * <p>The principal is the user of a password, the subject of a certificate as in {@code
  * CN=billing,O=Example}, or {@code anonymous} if the server asks for neither. A certificate without
  * a subject is {@code SAN=} and its alternative names.
