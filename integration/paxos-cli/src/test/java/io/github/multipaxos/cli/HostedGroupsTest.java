@@ -12,6 +12,7 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.operations.HostMetrics;
 import io.github.multipaxos.operations.HostOperations;
 import io.github.multipaxos.operations.OperationsOptions;
@@ -94,6 +95,9 @@ class HostedGroupsTest {
     assertThat(terminal.ask(page, "members", "--all", "add", 2, address(2)))
         .as(terminal.err())
         .isZero();
+    assertThat(terminal.ask(page, "members", "--all", "upgrade")).as(terminal.err()).isZero();
+    assertThat(terminal.out())
+        .contains("they use level " + Versions.NEWEST_LEVEL + " and command version ");
 
     other.close();
     await().atMost(MAX_WAIT).until(() -> registry.get("paxos.live").gauges().size() == 1);

@@ -5,6 +5,7 @@ import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.operations.text.MembershipWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,11 +73,12 @@ final class HostMembers {
             MembershipWords.addedBy(words),
             () -> groups.all().values().stream().map(it -> it.details()).toList(),
             host::hostOf)
-        .whenPresent(() -> apply(edit, groups));
+        .whenPresent(
+            () -> apply(edit, words.stream().anyMatch("upgrade"::equalsIgnoreCase), groups));
   }
 
   private CompletableFuture<String> apply(
-      Consumer<MembershipEdit> edit, PerGroup<NodeRoutes> groups) {
+      Consumer<MembershipEdit> edit, boolean isUpgrade, PerGroup<NodeRoutes> groups) {
     // A new member is refused for a moment while it takes its id, which deserves no warning.
     Set<NodeId> refused =
         groups.all().values().stream()
@@ -84,13 +86,21 @@ final class HostMembers {
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
     return host.changeMembers(edit)
-        .thenApply(done -> byText(groups.all(), it -> resultIn(it.details(), refused)));
+        .thenApply(done -> byText(groups.all(), it -> resultIn(it.details(), isUpgrade, refused)));
   }
 
-  private String resultIn(NodeDetails group, Set<NodeId> refusedBefore) {
+  private String resultIn(NodeDetails group, boolean isUpgrade, Set<NodeId> refusedBefore) {
     return group.chosenSlot() == 0
         ? "not formed yet; it takes the hosts of the other groups"
-        : "the hosts are " + hosts(group) + warnings(group, refusedBefore);
+        : "the hosts are "
+            + hosts(group)
+            + (isUpgrade ? versions(group) : "")
+            + warnings(group, refusedBefore);
+  }
+
+  private static String versions(NodeDetails group) {
+    Versions used = group.members().versions();
+    return "; they use level " + used.level() + " and command version " + used.commands();
   }
 
   /** A change succeeds although a host that it does not add has lost its data. */

@@ -10,9 +10,9 @@ import io.github.multipaxos.operations.jvm.NameCache;
 import io.github.multipaxos.operations.text.OptionFiles;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.parse.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -158,9 +158,11 @@ public final class ServerProcess {
                 node -> closeEarlyStatus = OperationsServer.whileStarting(node, it)));
     try (RunningServer started = starter.start()) {
       running = started;
-      // The port may belong to a server with another protocol. It stays open as long as the
-      // process.
-      OpenPorts.add(new InetSocketAddress(started.port()));
+      // The server may have another protocol, and then does not note its port itself.
+      settings
+          .get("serve.listen", Values::address)
+          .filter(it -> !it.isUnresolved())
+          .ifPresent(OpenPorts::add);
       String page = status.isEmpty() ? "" : " status=" + started.serveStatus(status.get());
       closeEarlyStatus.run(); // With port 0, the final server has not taken its place.
       // Scripts wait for the line below, which therefore keeps its word.

@@ -273,7 +273,7 @@ public abstract non-sealed class TableMachine<S, C, R> extends ReplicaMachine<S,
    *
    * <p>The key of each new row must then come from these tokens, and be drawn in the call that puts
    * the row. Any other key could have been delivered, or be below one that was, so {@code put}
-   * throws an {@link IllegalArgumentException} for it.
+   * throws an {@link IllegalArgumentException} for it. The same tokens may also serve as other ids.
    *
    * <p>Removing a row is allowed, but does not reliably cancel its delivery, because the leader may
    * already have read the row.

@@ -142,7 +142,7 @@ public final class HostDirectory implements Closeable {
       throw new IOException(
           ("%s belongs to host %d of cluster %s, not to host %d of cluster %s; check the id, the"
                   + " cluster (by default the name() of the state machine) and the data directory."
-                  + " After a recovery or restore on another host, this one needs an empty directory."
+                  + " A host that replaces another needs an empty directory, as does one after a recovery or restore on another host."
                   + " A group that was restored under another name"
                   + " needs the setting groups.%s.cluster")
               .formatted(

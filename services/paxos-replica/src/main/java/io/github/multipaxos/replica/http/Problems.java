@@ -67,7 +67,7 @@ public final class Problems {
       return Problem.unknown(500, code, detail);
     } else if (code.equals(ErrorCodes.KEY_USED)) {
       String detail =
-          "A command has changed nothing, because its idempotency key was used for one with other content. That may have been the same operation, so check what it did. Do not repeat the request.";
+          "This call has changed nothing, but an earlier command with its idempotency key and other content has run. That may have been the same operation, so check what it did. Do not repeat the request.";
       return Problem.unknown(422, code, detail);
     }
     String detail =
