@@ -7,7 +7,7 @@ import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.util.List;
 
-/** Lets unchanged members of 6a99f207 stop at any level, and keeps their votes open. */
+/** Lets unchanged members stop at any level, and keeps their votes open. */
 final class Network extends ForwardingTransport {
   static volatile int level = 1;
   static volatile boolean losesVotes;
@@ -27,8 +27,8 @@ final class Network extends ForwardingTransport {
   static void raise(List<? extends PaxosNode<?, ?>> nodes, int next) throws Exception {
     level = next;
     Writing.await("the level " + next, () -> {
-      if (nodes.stream().allMatch(it -> Writing.levelOf(it) == next && it.status().leader().isPresent())) return true;
-      nodes.stream().filter(it -> it.status().role() == Role.FOLLOWER && Writing.levelOf(it) < next).findFirst()
+      if (nodes.stream().allMatch(it -> Writing.levelOf(it) == next && it.details().leader().isPresent())) return true;
+      nodes.stream().filter(it -> it.details().role() == Role.FOLLOWER && Writing.levelOf(it) < next).findFirst()
           .ifPresent(it -> it.changeMembers(MembershipEdit::upgrade));
       Thread.sleep(700);
       return false;

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.*;
 
 /**
- * Writes three hosts with the ledger and the group "reminders". Arguments: the zip file, the level, which is 1 or 14,
+ * Writes three hosts with the ledger and the group "reminders". Arguments: the zip file, the level, which is 1 or the newest of the release,
  * and "fleet" or "listed". Listed hosts get a fourth as a witness.
  */
 public class WriteHosts {

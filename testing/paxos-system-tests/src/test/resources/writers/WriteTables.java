@@ -27,14 +27,14 @@ public class WriteTables {
 
   static void run(int first, int last) throws Exception {
     start(1, "heap");
-    start(2, last == 11 || last == 14 ? "disk" : "heap");
+    start(2, last == 11 || last >= 14 ? "disk" : "heap");
     start(3, "heap");
     for (var it : ALL) it.whenReady().get();
     for (int level = first; level <= last; level++) {
       Network.raise(ALL.stream().map(Replica::node).toList(), level);
       round("a" + level, level == first || level >= 10);
-      if (level == (first == last ? first : 3)) ALL.get(0).node().snapshot().get();
-      if (level == (first == last ? first : 11)) snapshotInBacklog();
+      if (level == (first == 1 && last > 1 ? 3 : first)) ALL.get(0).node().snapshot().get();
+      if (level == (first == 1 && last > 1 ? 11 : last)) snapshotInBacklog();
     }
     round("b", true);
     settle();

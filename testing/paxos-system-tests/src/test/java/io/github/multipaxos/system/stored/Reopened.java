@@ -51,6 +51,11 @@ final class Reopened implements AutoCloseable {
     Sample.at(sample).unpackInto(directory);
   }
 
+  /** Returns the path of a sample whose name ends with its last level, such as {@code hosts-14}. */
+  static String sampleOf(String name) {
+    return (name.endsWith("-15") ? "level-15" : "6a99f207") + "/directories/" + name + ".zip";
+  }
+
   Path path(String name) {
     return directory.resolve(name);
   }

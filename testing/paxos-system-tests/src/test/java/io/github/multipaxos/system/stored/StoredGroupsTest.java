@@ -17,14 +17,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Starts hosts of 6a99f207 with the ledger and a group of reminders. Host 3 was stopped before the
- * last command, and the others were killed. Listed hosts have a fourth as a witness.
+ * Starts stored hosts with the ledger and a group of reminders. Host 3 was stopped before the last
+ * command, and the others were killed. Listed hosts have a fourth as a witness.
  */
 class StoredGroupsTest {
 
@@ -34,9 +33,9 @@ class StoredGroupsTest {
   private final List<Replica<Reminders.State, Reminders.Request, Boolean>> reminders =
       new ArrayList<>();
 
-  /** At level 14, host 2 stays down, so a majority of the four needs the witness. */
+  /** From level 14 on, host 2 stays down, so a majority of the four needs the witness. */
   @ParameterizedTest
-  @ValueSource(strings = {"hosts-1", "hosts-14"})
+  @ValueSource(strings = {"hosts-1", "hosts-14", "hosts-15"})
   void theGroupsContinueWithTheirWitness(String name) throws Exception {
     try (Reopened sample = open(name)) {
       Members members = Loopback.members(4);
@@ -51,9 +50,10 @@ class StoredGroupsTest {
     }
   }
 
-  @Test
-  void theFleetContinuesAndFinishesItsErasure() throws Exception {
-    try (Reopened sample = open("fleet-14")) {
+  @ParameterizedTest
+  @ValueSource(strings = {"fleet-14", "fleet-15"})
+  void theFleetContinuesAndFinishesItsErasure(String name) throws Exception {
+    try (Reopened sample = open(name)) {
       assertThat(filesWithTheSecret(sample.path("host-3"))).isNotEmpty();
       String address = Loopback.fleetAddress(3);
       for (int id = 1; id <= 2; id++) {
@@ -73,7 +73,7 @@ class StoredGroupsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"hosts-1", "hosts-14"})
+  @ValueSource(strings = {"hosts-1", "hosts-14", "hosts-15"})
   void theBackupOfTheMainGroupIsRestored(String name) throws Exception {
     try (Reopened sample = open(name)) {
       sample.restore("main.backup", "host-5", "--group=main", "--host=1");
@@ -122,7 +122,7 @@ class StoredGroupsTest {
   }
 
   private Reopened open(String name) throws IOException {
-    return new Reopened("6a99f207/directories/" + name + ".zip", directory);
+    return new Reopened(Reopened.sampleOf(name), directory);
   }
 
   private static Map<String, Object> listed(int id, Members members) {

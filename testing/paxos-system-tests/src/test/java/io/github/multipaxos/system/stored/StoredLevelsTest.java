@@ -37,15 +37,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Replays tables that 6a99f207 has stored at the levels whose rules differ. Members 1 and 2 have a
- * snapshot and open votes. Member 3 has only its log, which is shorter.
+ * Replays tables that were stored at the levels whose rules differ. Members 1 and 2 have a snapshot
+ * and open votes. Member 3 has only its log, which is shorter.
  */
 class StoredLevelsTest {
 
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"1", "6", "8", "9", "10", "11", "12", "13", "14", "1-to-14"})
+  @ValueSource(
+      strings = {"1", "6", "8", "9", "10", "11", "12", "13", "14", "15", "1-to-14", "14-to-15"})
   void theClusterAppliesEachSlotByTheRulesOfItsLevel(String level) throws Exception {
     try (Reopened sample = tables(level)) {
       Members members = Loopback.members(3);
@@ -70,7 +71,7 @@ class StoredLevelsTest {
 
   /** The stored hash must be compared. One of another form would let every replay pass. */
   @ParameterizedTest
-  @ValueSource(strings = {"8", "9", "10", "11", "12", "13", "14"})
+  @ValueSource(strings = {"8", "9", "10", "11", "12", "13", "14", "15"})
   void aMemberRefusesAReleaseThatReplaysOtherRows(String level) throws Exception {
     Ledger release =
         new Ledger() {
@@ -86,7 +87,7 @@ class StoredLevelsTest {
 
   /** Below level 12, results are compared only if the digests cannot be. */
   @ParameterizedTest
-  @ValueSource(ints = {8, 11, 12, 13, 14})
+  @ValueSource(ints = {8, 11, 12, 13, 14, 15})
   void aMemberRefusesAReleaseThatReplaysOtherResults(int level) throws Exception {
     Ledger release =
         new Ledger() {
@@ -157,7 +158,7 @@ class StoredLevelsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1", "11", "14"})
+  @ValueSource(strings = {"1", "11", "14", "15"})
   void theBackupFromTheMiddleOfABacklogIsRestored(String level) throws Exception {
     try (Reopened sample = tables(level)) {
       sample.restore("ledger.backup", "restored-4");
@@ -234,7 +235,7 @@ class StoredLevelsTest {
   }
 
   private Reopened tables(String level) throws IOException {
-    return new Reopened("6a99f207/directories/tables-" + level + ".zip", directory);
+    return new Reopened(Reopened.sampleOf("tables-" + level), directory);
   }
 
   private static <S, C, R> Replica<S, C, R> start(

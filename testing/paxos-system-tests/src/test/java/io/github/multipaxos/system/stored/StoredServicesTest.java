@@ -34,13 +34,14 @@ class StoredServicesTest {
 
   private static final String OLD = "022ffe1c/directories/services-5.zip";
   private static final String FIRST = "6a99f207/directories/services-1.zip";
-  private static final String NEWEST = "6a99f207/directories/services-14.zip";
+  private static final String BASELINE = "6a99f207/directories/services-14.zip";
+  private static final String NEWEST = "level-15/directories/services-15.zip";
 
   @TempDir private Path directory;
 
   /** The numbers 1 to 70 were added. Member 1 loses its store, and member 3 lacks the last five. */
   @ParameterizedTest
-  @ValueSource(strings = {OLD, FIRST, NEWEST})
+  @ValueSource(strings = {OLD, FIRST, BASELINE, NEWEST})
   void aCounterInFilesContinues(String name) throws Exception {
     try (var sample = new Reopened(name, directory)) {
       Files.delete(sample.path("counter-1"));
@@ -58,7 +59,7 @@ class StoredServicesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {OLD, NEWEST})
+  @ValueSource(strings = {OLD, BASELINE, NEWEST})
   void theBackupWithFilesIsRestored(String name) throws Exception {
     try (var sample = new Reopened(name, directory)) {
       sample.restore("files.backup", "restored-4");
@@ -71,7 +72,7 @@ class StoredServicesTest {
 
   /** Member 1 has the lock "early" in its snapshot, and the lock "late" in its log. */
   @ParameterizedTest
-  @ValueSource(strings = {OLD, FIRST, NEWEST})
+  @ValueSource(strings = {OLD, FIRST, BASELINE, NEWEST})
   void locksStayHeldAndTransactionsInDoubtEnd(String name) throws Exception {
     try (var sample = new Reopened(name, directory)) {
       Members ofLocks = Loopback.members(3);
@@ -116,7 +117,7 @@ class StoredServicesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {OLD, FIRST, NEWEST})
+  @ValueSource(strings = {OLD, FIRST, BASELINE, NEWEST})
   void theBackupOfTheLockServiceIsRestored(String name) throws Exception {
     try (var sample = new Reopened(name, directory)) {
       sample.restore("locks.backup", "restored-4");
