@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.simulation.identity;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Levels;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.Report;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
@@ -186,11 +187,30 @@ public final class IdentitySearch {
         return;
       }
       if (site.timeline().nanos() > end) {
-        site.fail("I17", waiting + " acknowledge no write, although nothing is wrong any more");
+        site.fail(
+            "I17",
+            waiting
+                + " acknowledge no write, although nothing is wrong any more: "
+                + waiting
+                    .getFirst()
+                    .process()
+                    .map(LedgerNode::reasons)
+                    .orElse(List.of("it does not run")));
       }
+      clusters.stream().filter(IdentitySearch::awaitsFinalization).forEach(changes::upgrade);
       waiting.forEach(it -> clients.ask(it, true, () -> served.add(it)));
       site.run(LOOK_NANOS);
     }
+  }
+
+  /**
+   * A cluster without an id stands in for an earlier release. A node of the other cluster that it
+   * has added runs this release, and asks the operator for an upgrade before it serves (rule M12).
+   */
+  private static boolean awaitsFinalization(Cluster cluster) {
+    return !cluster.beganWithId()
+        && cluster.configuration().versions().level() < Levels.OWN.lowest()
+        && cluster.voters().stream().anyMatch(it -> !it.config().upgradeDelay().isZero());
   }
 
   private Report report(long faultyNanos) {

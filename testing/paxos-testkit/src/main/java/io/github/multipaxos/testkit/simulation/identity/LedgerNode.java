@@ -105,6 +105,11 @@ final class LedgerNode {
     return !NodeHandle.of(node()).status().awaited().isEmpty();
   }
 
+  /** Returns what the node says of its health. */
+  List<String> reasons() {
+    return node().details().health().reasons();
+  }
+
   /** Returns the address at which this node calls a member that it knows as a voter. */
   Optional<String> addressOfVoter(NodeId peer) {
     ConfiguredMember member = configuration.members().get(peer);
