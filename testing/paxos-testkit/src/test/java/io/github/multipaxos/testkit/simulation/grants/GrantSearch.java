@@ -134,11 +134,13 @@ public final class GrantSearch {
     isCalm = true;
     heal();
     cluster.advance(Duration.ofSeconds(3));
-    Run last = runs.getLast();
+    // A leader that is cut off starts its task again after a failure, so its run may be the latest.
+    Run last =
+        runs.stream().reduce((one, later) -> later.token >= one.token ? later : one).orElseThrow();
     int before = last.outcomes.size();
     cluster.advance(Duration.ofSeconds(2));
     if (findings.isEmpty()) {
-      judge(before);
+      judge(last, before);
     }
   }
 
@@ -204,8 +206,7 @@ public final class GrantSearch {
         .await(cluster.node(id).read(Consistency.LINEARIZABLE, machines.get(id)::all));
   }
 
-  private void judge(int calledBefore) {
-    Run last = runs.getLast();
+  private void judge(Run last, int calledBefore) {
     List<Long> acknowledged =
         runs.stream()
             .map(
