@@ -134,14 +134,19 @@ public final class GrantSearch {
     isCalm = true;
     heal();
     cluster.advance(Duration.ofSeconds(3));
-    // A leader that is cut off starts its task again after a failure, so its run may be the latest.
-    Run last =
-        runs.stream().reduce((one, later) -> later.token >= one.token ? later : one).orElseThrow();
+    cluster.driver().runUntil(() -> runOfTheLeader().isPresent(), Duration.ofSeconds(2));
+    Run last = runOfTheLeader().orElse(runs.getLast());
     int before = last.outcomes.size();
     cluster.advance(Duration.ofSeconds(2));
     if (findings.isEmpty()) {
       judge(last, before);
     }
+  }
+
+  /** The latest run may be another one, since a leader that is cut off starts its task again. */
+  private Optional<Run> runOfTheLeader() {
+    long token = cluster.process(leaderOr(1)).leaderToken();
+    return runs.reversed().stream().filter(it -> it.token == token).findFirst();
   }
 
   private void disturb(int any) {
