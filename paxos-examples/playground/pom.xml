@@ -138,7 +138,7 @@
       <id>playground</id>
       <properties>
         <!-- The documented place of the page, which bookmarks and scripts know. -->
-        <page>${maven.multiModuleProjectDirectory}/paxos-playground/target/playground</page>
+        <page>${maven.multiModuleProjectDirectory}/paxos-examples/playground/target/playground</page>
       </properties>
       <dependencies>
         <dependency>
