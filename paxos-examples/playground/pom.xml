@@ -136,10 +136,6 @@
     <profile>
       <!-- Adds to the parent's profile of this name: the last goal says where the page is. -->
       <id>playground</id>
-      <properties>
-        <!-- The documented place of the page, which bookmarks and scripts know. -->
-        <page>${maven.multiModuleProjectDirectory}/paxos-examples/playground/target/playground</page>
-      </properties>
       <dependencies>
         <dependency>
           <!-- Puts this module after the library's last, so that nothing is built beside it. -->

@@ -36,12 +36,13 @@ class Api:
         }
         self.types = defaultdict(list)  # by name, such as PaxosNode.Builder: the pages
         for it in self.index("type"):
-            if "p" in it:
+            if it.get("p") in self.packages:  # The index of packages lacks those of generated classes.
                 self.types[it["l"]].append(self.page_of(it["p"], it["l"]))
                 self.types[f"{it['p']}.{it['l']}"].append(self.page_of(it["p"], it["l"]))
         self.declared = defaultdict(list)  # by page: the anchors of the members
         for it in self.index("member"):
-            self.declared[self.page_of(it["p"], it["c"])].append(unquote(it.get("u", it["l"])))
+            if it["p"] in self.packages:
+                self.declared[self.page_of(it["p"], it["c"])].append(unquote(it.get("u", it["l"])))
         self.members = {}
 
     def index(self, kind):
