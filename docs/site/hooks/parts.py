@@ -53,8 +53,8 @@ def on_files(files, config):
 def adapt_javadoc(files):
     for file in files:
         if re.fullmatch(r"api/(.*/)?stylesheet\.css", file.src_uri):
-            # JDK 17 imports fonts that it does not deliver.
-            replace_in(file, "@import url('resources/fonts/dejavu.css');", "")
+            # The stylesheet imports fonts that the Maven plugin leaves out.
+            replace_in(file, "@import url('fonts/dejavu.css');", "")
             file.content_string += files.get_file_from_path("assets/javadoc.css").content_string
     # JDK 17 also links to an anchor that it does not write.
     constants = files.get_file_from_path("api/constant-values.html")

@@ -15,6 +15,7 @@ public sealed interface SessionCommand<C> {
    * twice may be applied twice. The reply is {@link SessionReply.Applied}.
    *
    * @param command the application's command
+   * @param <C> the command type
    */
   record Plain<C>(C command) implements SessionCommand<C> {}
 
@@ -26,6 +27,7 @@ public sealed interface SessionCommand<C> {
    * @param ttlMillis how long the session lives after its last command, in milliseconds of the
    *     {@linkplain io.github.multipaxos.Moment#timeMillis() replicated clock}; at least 1, and
    *     reduced to {@link SessionLimits#maxTtlMillis()} if it is larger
+   * @param <C> the command type
    */
   record Open<C>(long ttlMillis) implements SessionCommand<C> {
     /** Checks that the time to live is positive. */
@@ -52,6 +54,7 @@ public sealed interface SessionCommand<C> {
    *     longer needs their results and will not retry them; 0 for none. Must be lower than {@code
    *     sequence}
    * @param command the application's command
+   * @param <C> the command type
    */
   record Exec<C>(SessionId session, long sequence, long acknowledgedThrough, C command)
       implements SessionCommand<C> {
@@ -72,6 +75,7 @@ public sealed interface SessionCommand<C> {
    * {@link SessionReply.KeptAlive}, or {@link SessionReply.Rejected} if the session has expired.
    *
    * @param session the id of the session
+   * @param <C> the command type
    */
   record KeepAlive<C>(SessionId session) implements SessionCommand<C> {}
 
@@ -80,6 +84,7 @@ public sealed interface SessionCommand<C> {
    * SessionReply.Rejected} if the session has expired.
    *
    * @param session the id of the session
+   * @param <C> the command type
    */
   record Close<C>(SessionId session) implements SessionCommand<C> {}
 

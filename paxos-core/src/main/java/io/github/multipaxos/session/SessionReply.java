@@ -12,6 +12,7 @@ public sealed interface SessionReply<R> {
    *
    * @param result the result that the application's state machine returned when it applied the
    *     command
+   * @param <R> the result type
    */
   record Applied<R>(R result) implements SessionReply<R> {}
 
@@ -19,6 +20,8 @@ public sealed interface SessionReply<R> {
    * The command was applied by an earlier attempt, but its result is no longer stored: it was
    * larger than {@link SessionLimits#maxResultBytes}, was dropped to make room for later results,
    * or its codec has failed. The command was not applied again.
+   *
+   * @param <R> the result type
    */
   record ResultDropped<R>() implements SessionReply<R> {}
 
@@ -29,14 +32,23 @@ public sealed interface SessionReply<R> {
    * @param ttlMillis the time to live after each command, in milliseconds
    * @param maxInFlightCommands the session's in-flight limit: a sequence number may exceed the last
    *     acknowledged one by at most this much
+   * @param <R> the result type
    */
   record Opened<R>(SessionId session, long ttlMillis, int maxInFlightCommands)
       implements SessionReply<R> {}
 
-  /** The time to live of the session was renewed. */
+  /**
+   * The time to live of the session was renewed.
+   *
+   * @param <R> the result type
+   */
   record KeptAlive<R>() implements SessionReply<R> {}
 
-  /** The session was closed. */
+  /**
+   * The session was closed.
+   *
+   * @param <R> the result type
+   */
   record Closed<R>() implements SessionReply<R> {}
 
   /**
@@ -44,6 +56,7 @@ public sealed interface SessionReply<R> {
    * may have been applied.
    *
    * @param reason why the command was rejected
+   * @param <R> the result type
    */
   record Rejected<R>(RejectionCause reason) implements SessionReply<R> {}
 

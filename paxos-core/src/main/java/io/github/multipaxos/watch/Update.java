@@ -32,6 +32,7 @@ public sealed interface Update<E> {
    *
    * @param slot the slot
    * @param events at least one event, in the order of publication; null where null was published
+   * @param <E> the type of events
    */
   record Events<E>(long slot, List<E> events) implements Update<E> {
     /** Copies the events. */
@@ -45,6 +46,7 @@ public sealed interface Update<E> {
    * meet a gap than one that resumes from its last event.
    *
    * @param slot the slot
+   * @param <E> the type of events
    */
   record Progress<E>(long slot) implements Update<E> {}
 
@@ -53,6 +55,7 @@ public sealed interface Update<E> {
    * slot of that query.
    *
    * @param slot the last slot that the replica had applied
+   * @param <E> the type of events
    */
   record Gap<E>(long slot) implements Update<E> {}
 }
