@@ -13,6 +13,7 @@ import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.parse.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class ServerProcess {
   private final ServerInput input;
   private final PaxosConfig defaults;
   private volatile @Nullable RunningServer running;
+  private volatile Optional<InetSocketAddress> served = Optional.empty();
   private Runnable closeEarlyStatus = () -> {};
 
   /** Starts the node of an application, and its server for clients. */
@@ -127,6 +129,7 @@ public final class ServerProcess {
   private void stop() {
     RunningServer started = running;
     if (started != null) {
+      served.ifPresent(OpenPorts::remove);
       started.close();
     }
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
@@ -159,10 +162,11 @@ public final class ServerProcess {
     try (RunningServer started = starter.start()) {
       running = started;
       // The server may have another protocol, and then does not note its port itself.
-      settings
-          .get("serve.listen", Values::address)
-          .filter(it -> !it.isUnresolved())
-          .ifPresent(OpenPorts::add);
+      served =
+          settings
+              .get("serve.listen", Values::address)
+              .filter(it -> !it.isUnresolved() && it.getPort() == started.port());
+      served.ifPresent(OpenPorts::add);
       String page = status.isEmpty() ? "" : " status=" + started.serveStatus(status.get());
       closeEarlyStatus.run(); // With port 0, the final server has not taken its place.
       // Scripts wait for the line below, which therefore keeps its word.
@@ -179,6 +183,7 @@ public final class ServerProcess {
       // A host checks the size of its fleet only when it starts.
       return printError(message(e), options.isFleet() ? BAD_OPTIONS : CANNOT_START);
     } finally {
+      served.ifPresent(OpenPorts::remove);
       closeEarlyStatus.run();
     }
   }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.port.OpenPorts;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +25,10 @@ import picocli.CommandLine.Command;
 class ServerProcessTest {
 
   private final int port = Loopback.freePort();
+  private final int clientPort = Loopback.freePort();
+  private int boundPort = clientPort;
   private String seen = "";
+  private boolean wasServing;
 
   /** Looks at the status port where a server would start its node, and then fails. */
   @Command(name = "server")
@@ -62,12 +67,13 @@ class ServerProcessTest {
     @Override
     public URI serveStatus(OperationsOptions options) throws IOException {
       seen = get("/live");
+      wasServing = isServing();
       return URI.create("http://127.0.0.1:" + port);
     }
 
     @Override
     public int port() {
-      return 0;
+      return boundPort;
     }
 
     @Override
@@ -85,6 +91,10 @@ class ServerProcessTest {
     }
   }
 
+  private boolean isServing() {
+    return OpenPorts.has(InetAddress.getLoopbackAddress(), clientPort);
+  }
+
   private int run(ServerProcess process, Path data) {
     return process
         .commandLine()
@@ -92,6 +102,7 @@ class ServerProcessTest {
             "--id=1",
             "--members=" + Loopback.members(1),
             "--data=" + data,
+            "--set=serve.listen=127.0.0.1:" + clientPort,
             "--set=status.listen=127.0.0.1:" + port);
   }
 
@@ -101,6 +112,24 @@ class ServerProcessTest {
 
     assertThat(seen).startsWith("live");
     assertThat(code).isEqualTo(3);
+  }
+
+  @Test
+  void theClientPortCountsAsOpenOnlyWhileTheServerRuns(@TempDir Path data) {
+    run(new Started().process, data);
+
+    assertThat(wasServing).isTrue();
+    assertThat(isServing()).isFalse();
+  }
+
+  @Test
+  void theClientPortDoesNotCountAsOpenIfTheServerListensElsewhere(@TempDir Path data) {
+    boundPort = 0;
+
+    run(new Started().process, data);
+
+    assertThat(seen).startsWith("live");
+    assertThat(wasServing).isFalse();
   }
 
   @Test
