@@ -47,6 +47,13 @@ LearnForEvent ==
   /\ LearnUnrecorded(Now.node, Now.slot)
   /\ UNCHANGED owed
 
+(* Rule M2. A node enters an epoch in the step in which the stop sign joins its prefix. *)
+LearnForEntry ==
+  /\ Is("entered")
+  /\ EpochAt(Now.node) < Now.epoch /\ PrefixAt(Now.node) < MaxSlot
+  /\ LearnUnrecorded(Now.node, PrefixAt(Now.node) + 1)
+  /\ UNCHANGED owed
+
 (* Steps that events ask for. *)
 
 OnPromised == /\ Is("promised")
@@ -89,6 +96,9 @@ OnRestarted == Is("restarted") /\ Crash(Now.node, Now.slot, Now.lost, Now.kept)
 
 OnHanded   == /\ Is("handed") /\ known[Now.node][Now.slot] = Now.decree
               /\ PrefixAt(Now.node) >= Now.slot
+              /\ UNCHANGED <<vars, owed>>
+
+OnEntered  == /\ Is("entered") /\ Memory(Now.node).entered = Now.epoch
               /\ UNCHANGED <<vars, owed>>
 
 OnKnows    == /\ Is("knows")
@@ -140,11 +150,12 @@ OnGave     == /\ Is("gave")
 
 Asked == \/ OnPromised \/ OnVoted \/ OnLearnt \/ OnDurable \/ OnLeads \/ OnProposed
          \/ OnRestarted \/ OnHanded \/ OnKnows \/ OnAnswers \/ OnPromises \/ OnSaid \/ OnGave
+         \/ OnEntered
 
 TraceNext ==
   IF ENABLED Unasked
   THEN Unasked /\ UNCHANGED at
-  ELSE (Asked /\ Taken) \/ (LearnForEvent /\ UNCHANGED at)
+  ELSE (Asked /\ Taken) \/ ((LearnForEvent \/ LearnForEntry) /\ UNCHANGED at)
 
 (* A constraint that prunes nothing: it says how far TLC has got. *)
 Reached == PrintT(<<"reached", at>>)

@@ -89,7 +89,8 @@ class SimulatedTraceCheckTest {
         SeedLine.of(seed)
             .withNodes(nodes)
             .withClients(1, Duration.ofMillis(1500))
-            .withWithout(Set.of(Fault.MEMBERSHIP_CHANGE, Fault.UPGRADE)) // traces cover one epoch
+            .withWithout(
+                Set.of(Fault.MEMBERSHIP_CHANGE, Fault.UPGRADE)) // a trace has fixed members
             .withDuration(Duration.ofSeconds(30));
     Simulation.of(nodes, Echo::new)
         .commands(Codec.longs(), random -> random.between(1, 9))
@@ -97,6 +98,7 @@ class SimulatedTraceCheckTest {
         .observer(new TraceObserver(nodes, lines))
         .run();
     Path file = Files.writeString(folder.resolve("run.ndjson"), lines);
+    assertThat(lines).contains("\"entered\"", "\"restarted\"");
     int events = (int) lines.toString().lines().count() - 1;
 
     TraceModule.read(file).write(folder, "Run");

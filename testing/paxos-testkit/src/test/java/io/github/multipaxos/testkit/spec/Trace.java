@@ -41,6 +41,7 @@ import java.util.TreeMap;
  *
  * <pre>
  * promised   ballot              wrote a promise, for its own campaign or another's
+ * entered    epoch               wrote the promise of the beginning of an epoch
  * voted      slot ballot decree  wrote a vote for another node's proposal
  * learnt     slot decree         wrote a decree learnt from a peer
  * durable    record, its fields  the oldest unsynced record became durable
@@ -276,12 +277,21 @@ public final class Trace {
   }
 
   private static String kind(LogRecord record) {
-    return record instanceof Promised ? "promised" : record instanceof Voted ? "voted" : "learnt";
+    if (record instanceof Promised promised) {
+      return isEntry(promised) ? "entered" : "promised";
+    }
+    return record instanceof Voted ? "voted" : "learnt";
+  }
+
+  private static boolean isEntry(Promised promised) {
+    return promised.ballot().equals(Ballot.lowestOf(promised.ballot().epoch()));
   }
 
   private TraceLine record(TraceLine line, LogRecord record) {
     if (record instanceof Promised promised) {
-      return line.with("ballot", promised.ballot().toString());
+      return isEntry(promised)
+          ? line.with("epoch", promised.ballot().epoch())
+          : line.with("ballot", promised.ballot().toString());
     } else if (record instanceof Voted voted) {
       return slotAndBallot(line, voted.slot(), voted.vote().ballot())
           .with("decree", name(voted.vote()));

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Converts the file of a {@link Trace} into a module and a configuration for TLC, which then checks
@@ -17,11 +19,14 @@ import java.util.TreeSet;
  */
 public final class TraceModule {
 
+  private static final Pattern BALLOT = Pattern.compile("(?:(\\d+):)?(\\d+)\\.(\\d+)");
+
   private final List<String> nodes = new ArrayList<>();
   private final List<TraceLine> events = new ArrayList<>();
   private final SortedSet<Ballot> ballots = new TreeSet<>();
   private final SortedSet<String> decrees = new TreeSet<>();
   private long maxSlot = 1;
+  private long lastEpoch;
   private long restarts;
 
   private TraceModule() {}
@@ -65,6 +70,9 @@ public final class TraceModule {
     if (line.has("ballot")) {
       ballots.add(ballot(line.word("ballot")));
     }
+    if (line.has("epoch")) {
+      lastEpoch = Math.max(lastEpoch, line.number("epoch"));
+    }
     if (line.has("decree")) {
       decrees.add(line.word("decree"));
     }
@@ -97,11 +105,15 @@ public final class TraceModule {
   }
 
   private static Ballot ballot(String text) {
-    String[] parts = text.split("\\.");
-    if (parts.length != 2) {
-      throw new IllegalArgumentException("a ballot is \"counter.node\", was \"" + text + "\"");
+    Matcher parts = BALLOT.matcher(text);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException(
+          "a ballot is \"[epoch:]attempt.node\", was \"" + text + "\"");
     }
-    return new Ballot(Long.parseLong(parts[0]), NodeId.of(Integer.parseInt(parts[1])));
+    long epoch = parts.group(1) == null ? 0 : Long.parseLong(parts.group(1));
+    return new Ballot(
+        Ballot.lowestOf(epoch).counter() + Long.parseLong(parts.group(2)),
+        NodeId.of(Integer.parseInt(parts.group(3))));
   }
 
   /**
@@ -112,7 +124,9 @@ public final class TraceModule {
   public void write(Path folder, String name) throws IOException {
     List<String> steps = events.stream().map(this::step).toList();
     List<String> owners = ballots.stream().map(ballot -> ballot.node().toString()).toList();
-    decrees.remove("noop");
+    List<String> epochs = ballots.stream().map(ballot -> epoch(ballot.epoch())).toList();
+    decrees.removeAll(List.of("noop", "stop"));
+    // A run may end with a stop sign for an epoch that no node has entered.
     Files.writeString(
         folder.resolve(name + ".tla"),
         """
@@ -121,9 +135,16 @@ public final class TraceModule {
         RunEvents == <<
           %s >>
         RunOwner == <<%s>>
+        RunEpoch == <<%s>>
+        RunEpochs == [e \\in 1..%s |-> Majorities(Nodes)]
         ====
         """
-            .formatted(name, String.join(",\n  ", steps), String.join(", ", owners)));
+            .formatted(
+                name,
+                String.join(",\n  ", steps),
+                String.join(", ", owners),
+                String.join(", ", epochs),
+                epoch(lastEpoch + 1)));
     Files.writeString(
         folder.resolve(name + ".cfg"),
         """
@@ -133,13 +154,13 @@ public final class TraceModule {
         CHECK_DEADLOCK FALSE
         CONSTANTS
           Nodes = {%s}
-          Epochs <- FixedMembers
+          Epochs <- RunEpochs
           Owner <- RunOwner
-          Epoch <- AllInFirst
+          Epoch <- RunEpoch
           MaxSlot = %d
           Commands = {%s}
           Noop = "noop"
-          Stop = stop
+          Stop = "stop"
           None = "none"
           FirstOwn = {"noop"}
           SyncsLater = TRUE
@@ -151,6 +172,11 @@ public final class TraceModule {
           Events <- RunEvents
         """
             .formatted(String.join(", ", nodes), maxSlot, quoted(decrees), restarts));
+  }
+
+  /** Returns the number of an epoch in the specification, which counts from 1. */
+  private static String epoch(long epoch) {
+    return Long.toString(epoch + 1);
   }
 
   private static String quoted(Iterable<String> words) {
@@ -169,10 +195,10 @@ public final class TraceModule {
     }
     if (line.event().equals("durable")) {
       List<String> record = new ArrayList<>(List.of("kind |-> \"" + line.word("record") + "\""));
-      record.addAll(slotBallotDecree(line));
+      record.addAll(recordFields(line));
       fields.add("record |-> [" + String.join(", ", record) + "]");
     } else {
-      fields.addAll(slotBallotDecree(line));
+      fields.addAll(recordFields(line));
     }
     if (line.has("decrees")) {
       fields.add("decrees |-> <<" + quoted(line.words("decrees")) + ">>");
@@ -189,8 +215,11 @@ public final class TraceModule {
     return "[" + String.join(", ", fields) + "]";
   }
 
-  private List<String> slotBallotDecree(TraceLine line) {
+  private List<String> recordFields(TraceLine line) {
     List<String> fields = new ArrayList<>();
+    if (line.has("epoch")) {
+      fields.add("epoch |-> " + epoch(line.number("epoch")));
+    }
     if (line.has("slot")) {
       fields.add("slot |-> " + line.number("slot"));
     }

@@ -102,6 +102,8 @@ class TraceTest {
             {"event":"promised","node":2,"ballot":"3.1"}
             {"event":"durable","node":2,"record":"voted","slot":4,"ballot":"7.2","decree":"d1"}
             {"event":"leads","node":1,"slot":3,"ballot":"3.1","decrees":["d1","noop"]}
+            {"event":"entered","node":3,"epoch":1}
+            {"event":"proposed","node":3,"slot":4,"ballot":"1:1.3","decree":"stop"}
             """);
 
     TraceModule.read(file).write(folder, "Run");
@@ -116,8 +118,12 @@ class TraceTest {
               [event |-> "durable", node |-> 2, record |-> [kind |-> "voted", slot |-> 4, \
             ballot |-> 2, decree |-> "d1"]],
               [event |-> "leads", node |-> 1, slot |-> 3, ballot |-> 1, \
-            decrees |-> <<"d1", "noop">>] >>
-            RunOwner == <<1, 2>>
+            decrees |-> <<"d1", "noop">>],
+              [event |-> "entered", node |-> 3, epoch |-> 2],
+              [event |-> "proposed", node |-> 3, slot |-> 4, ballot |-> 3, decree |-> "stop"] >>
+            RunOwner == <<1, 2, 3>>
+            RunEpoch == <<1, 1, 2>>
+            RunEpochs == [e \\in 1..3 |-> Majorities(Nodes)]
             ====
             """);
     assertThat(folder.resolve("Run.cfg"))
@@ -138,7 +144,8 @@ class TraceTest {
     assertThatThrownBy(() -> TraceModule.read(file))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            file + ":2: a ballot is \"counter.node\", was \"three\"; see docs/spec/README.md");
+            file
+                + ":2: a ballot is \"[epoch:]attempt.node\", was \"three\"; see docs/spec/README.md");
     Files.writeString(file, "hello\n");
     assertThatThrownBy(() -> TraceModule.read(file))
         .hasMessageContaining(":1: not an event: hello");
