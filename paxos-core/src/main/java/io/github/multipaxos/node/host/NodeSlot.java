@@ -203,6 +203,12 @@ public final class NodeSlot<C, R> {
     return now == null ? Optional.empty() : now.host.resources().links().founding().objector();
   }
 
+  /** Returns whether the node votes only after a permit to found its cluster (rule N16). */
+  public boolean awaitsPermit() {
+    RunningNode<C, R> now = node;
+    return now != null && now.host.resources().links().founding().obstacle().isPresent();
+  }
+
   /**
    * Rejects all commands and queries and ends the leader's tasks, or serves again if no reason is
    * given. The replica goes on voting, and can be backed up (rule F10).

@@ -64,6 +64,23 @@ class StuckFleetTest {
   }
 
   @Test
+  void startsOverIfAVolumeIsLostWhileTheFirstMembersAwaitAPermit() throws IOException {
+    fleet = new VirtualFleet(root, 3, "main");
+    fleet.permitted.clear();
+    fleet.startAll().permit(1);
+    fleet.driver.runUntil(
+        () -> !fleet.node(1, "main").details().members().members().isEmpty(), ofSeconds(10));
+    Files.delete(fleet.foundingFile(1));
+    fleet.pass(ofSeconds(20));
+    assertThat(fleet.reasons(2)).contains("waits to found the cluster");
+
+    fleet.detach(1);
+    fleet.startAll().permit(1);
+
+    assertHeals();
+  }
+
+  @Test
   void addsARemovedGroupAgainWithoutARestart() throws IOException {
     found(3, "main", "orders");
     for (int id : fleet.pods()) {

@@ -243,7 +243,8 @@ final class GroupKeeper {
             status.chosenSlot() > 1
                 ? OptionalLong.of(status.members().clusterId())
                 : findings.cluster(),
-            hosted.slot().objector()));
+            hosted.slot().objector(),
+            hosted.slot().awaitsPermit()));
   }
 
   /**

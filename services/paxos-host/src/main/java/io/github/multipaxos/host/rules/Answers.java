@@ -212,7 +212,8 @@ public record Answers(
    * Returns whether the host must discard its empty log, because that founding cannot end (rule
    * F3). One that has a quorum of admitted replicas can: they are about to elect a leader.
    *
-   * @param isHeld whether the replica has always had an {@link #obstacleToVoting}
+   * @param isHeld whether the replica has always had an {@link #obstacleToVoting}, or awaits a
+   *     permit, which it can take only while all first members are connected (rule N16)
    */
   public boolean mustStartOver(boolean isHeld) {
     return !own.founders().isEmpty()

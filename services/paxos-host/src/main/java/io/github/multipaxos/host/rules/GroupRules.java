@@ -336,7 +336,8 @@ public final class GroupRules {
             : new Founding(false, OptionalLong.empty(), Optional.empty());
     Optional<String> obstacle = last.isHeld() ? answers.obstacleToVoting() : Optional.empty();
     boolean isHeld = obstacle.isPresent();
-    boolean isStuck = facts.limits().isAsked() && answers.mustStartOver(isHeld);
+    boolean isStuck =
+        facts.limits().isAsked() && answers.mustStartOver(isHeld || facts.replica().awaitsPermit());
     OptionalLong since =
         isStuck ? OptionalLong.of(last.stuckSince().orElse(now)) : OptionalLong.empty();
     if (isStuck && now - since.getAsLong() >= STUCK_NANOS) {

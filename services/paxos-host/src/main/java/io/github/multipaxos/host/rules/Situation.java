@@ -44,6 +44,7 @@ public record Situation(Limits limits, Notes notes, Replica replica) {
    * @param isAdmitted whether it awaits no confirmation of its directory (rule N4)
    * @param cluster the id of the cluster whose state it has; empty if it has none (rule N12)
    * @param objector a caller that knows another directory under its id, and keeps it from voting
+   * @param awaitsPermit whether it does not vote yet for lack of a permit (rule N16)
    */
   public record Replica(
       boolean isEmpty,
@@ -51,7 +52,8 @@ public record Situation(Limits limits, Notes notes, Replica replica) {
       Optional<NodeId> leader,
       ClusterConfiguration members,
       OptionalLong cluster,
-      Optional<NodeId> objector) {}
+      Optional<NodeId> objector,
+      boolean awaitsPermit) {}
 
   public boolean isFleet() {
     return limits.size() > 0;

@@ -180,6 +180,7 @@ final class Views {
             leader == 0 ? Optional.empty() : Optional.of(idOf(world, leader)),
             members,
             clusterOf(world, host),
-            Optional.empty()));
+            Optional.empty(),
+            /* awaitsPermit= */ false));
   }
 }
