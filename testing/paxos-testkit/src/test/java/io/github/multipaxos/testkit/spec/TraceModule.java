@@ -126,7 +126,6 @@ public final class TraceModule {
     List<String> owners = ballots.stream().map(ballot -> ballot.node().toString()).toList();
     List<String> epochs = ballots.stream().map(ballot -> epoch(ballot.epoch())).toList();
     decrees.removeAll(List.of("noop", "stop"));
-    // A run may end with a stop sign for an epoch that no node has entered.
     Files.writeString(
         folder.resolve(name + ".tla"),
         """
@@ -144,6 +143,7 @@ public final class TraceModule {
                 String.join(",\n  ", steps),
                 String.join(", ", owners),
                 String.join(", ", epochs),
+                // A run may end with a stop sign for an epoch that no node has entered.
                 epoch(lastEpoch + 1)));
     Files.writeString(
         folder.resolve(name + ".cfg"),
