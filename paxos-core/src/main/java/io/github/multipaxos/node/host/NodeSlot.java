@@ -197,13 +197,22 @@ public final class NodeSlot<C, R> {
     }
   }
 
+  /** Takes {@link #allowVoting} back. Returns false if the replica may have voted (rule F3). */
+  public boolean holdVote() {
+    RunningNode<C, R> now = node;
+    return now != null && now.host.resources().links().founding().holdAgain();
+  }
+
   /** Returns the caller that keeps a first member of a fleet from voting (rule F3). */
   public Optional<NodeId> objector() {
     RunningNode<C, R> now = node;
     return now == null ? Optional.empty() : now.host.resources().links().founding().objector();
   }
 
-  /** Returns whether the node votes only after a permit to found its cluster (rule N16). */
+  /**
+   * Returns whether the replica waits for an operator to permit the founding (rule N16). One that
+   * has its permit or needs none does not, even if it has yet to vote.
+   */
   public boolean awaitsPermit() {
     RunningNode<C, R> now = node;
     return now != null && now.host.resources().links().founding().obstacle().isPresent();

@@ -45,6 +45,9 @@ import org.slf4j.Logger;
 public final class FoundingGuard {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+  private static final String LACKS_OTHERS =
+      "all its members must be connected. If one has lost its directory and the cluster has never"
+          + " run, empty the directories of all first members";
 
   private final Identity self;
   private final boolean mayFound;
@@ -146,6 +149,15 @@ public final class FoundingGuard {
     }
   }
 
+  /**
+   * Waits for {@link #release} again, if the node has never voted for lack of a permit (rule F3).
+   * Returns false if it may have voted.
+   */
+  public synchronized boolean holdAgain() {
+    isHeld |= awaitsPermit;
+    return awaitsPermit;
+  }
+
   private boolean waits() {
     return isHeld || awaitsPermit || isListening();
   }
@@ -201,11 +213,7 @@ public final class FoundingGuard {
     obstacle =
         permit
             .flatMap(FoundingPermit::whyMissing)
-            .or(
-                () ->
-                    lacksOthers
-                        ? Optional.of("all its members must be connected")
-                        : Optional.empty())
+            .or(() -> lacksOthers ? Optional.of(LACKS_OTHERS) : Optional.empty())
             .map(it -> "waits to found the cluster: " + it);
   }
 

@@ -63,8 +63,7 @@ class StuckFleetTest {
     Files.deleteIfExists(fleet.data(id).resolve("host/" + group + ".elsewhere"));
   }
 
-  @Test
-  void startsOverIfAVolumeIsLostWhileTheFirstMembersAwaitAPermit() throws IOException {
+  private void loseAVolumeWhileTheFirstMembersAwaitAPermit() throws IOException {
     fleet = new VirtualFleet(root, 3, "main");
     fleet.permitted.clear();
     fleet.startAll().permit(1);
@@ -75,9 +74,28 @@ class StuckFleetTest {
     assertThat(fleet.reasons(2)).contains("waits to found the cluster");
 
     fleet.detach(1);
-    fleet.startAll().permit(1);
+    fleet.startAll();
+  }
+
+  @Test
+  void startsOverIfAVolumeIsLostWhileTheFirstMembersAwaitAPermit() throws IOException {
+    loseAVolumeWhileTheFirstMembersAwaitAPermit();
+
+    fleet.permit(1);
 
     assertHeals();
+  }
+
+  @Test
+  void takesNoPermitWhileItIsAboutToStartOver() throws IOException {
+    loseAVolumeWhileTheFirstMembersAwaitAPermit();
+    fleet.pass(ofMillis(1400));
+    var directory = fleet.node(2, "main").details().identity().incarnation();
+
+    fleet.permit(2);
+
+    assertHeals();
+    assertThat(fleet.node(2, "main").details().identity().incarnation()).isNotEqualTo(directory);
   }
 
   @Test

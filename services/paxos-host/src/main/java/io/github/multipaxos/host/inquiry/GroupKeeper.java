@@ -319,6 +319,8 @@ final class GroupKeeper {
       return startOver(over, replica)
           ? next
           : new Retiring(false, "it starts over, because " + over.why());
+    } else if (action instanceof Action.HoldVote) {
+      return hosted.slot().holdVote() ? next : state;
     } else if (action instanceof Action.EndJoining end) {
       endJoining(end.needsRead());
     } else if (action instanceof Action.Retire retire) {

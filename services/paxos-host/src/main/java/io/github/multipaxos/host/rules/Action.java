@@ -28,6 +28,9 @@ public sealed interface Action {
    */
   record EndJoining(boolean needsRead) implements Action {}
 
+  /** Holds back the vote again. If the replica may have voted, the state must stay (rule F3). */
+  record HoldVote() implements Action {}
+
   /**
    * Closes the replica, and discards its log if that is still empty (rule F3).
    *

@@ -212,16 +212,16 @@ public record Answers(
    * Returns whether the host must discard its empty log, because that founding cannot end (rule
    * F3). One that has a quorum of admitted replicas can: they are about to elect a leader.
    *
-   * @param isHeld whether the replica has always had an {@link #obstacleToVoting}, or awaits a
-   *     permit, which it can take only while all first members are connected (rule N16)
+   * @param cannotVote whether the replica has an {@link #obstacleToVoting}, or awaits a permit,
+   *     which may be on a host that waits for this one to start over (rule N16)
    */
-  public boolean mustStartOver(boolean isHeld) {
+  public boolean mustStartOver(boolean cannotVote) {
     return !own.founders().isEmpty()
         && (own.founders().contains(self) || !own.replica().orElseThrow().firstMembers().isEmpty())
         && isUnfinished(own)
         && missing().isEmpty()
         && !hasHistory()
-        && (isHeld || !hasAdmittedMajority());
+        && (cannotVote || !hasAdmittedMajority());
   }
 
   /**

@@ -336,8 +336,8 @@ public final class GroupRules {
             : new Founding(false, OptionalLong.empty(), Optional.empty());
     Optional<String> obstacle = last.isHeld() ? answers.obstacleToVoting() : Optional.empty();
     boolean isHeld = obstacle.isPresent();
-    boolean isStuck =
-        facts.limits().isAsked() && answers.mustStartOver(isHeld || facts.replica().awaitsPermit());
+    boolean awaitsPermit = facts.replica().awaitsPermit();
+    boolean isStuck = facts.limits().isAsked() && answers.mustStartOver(isHeld || awaitsPermit);
     OptionalLong since =
         isStuck ? OptionalLong.of(last.stuckSince().orElse(now)) : OptionalLong.empty();
     if (isStuck && now - since.getAsLong() >= STUCK_NANOS) {
@@ -353,6 +353,10 @@ public final class GroupRules {
                     ("host %d calls, and knows an earlier directory of this host. Mount the earlier"
                             + " volumes, or stop that host if its data is not needed")
                         .formatted(ReplicaIds.hostOf(it)));
-    return new Decision(new Founding(isHeld, since, objection.or(() -> obstacle)));
+    // Otherwise a late permit could begin an election just as the other voters discard their logs.
+    boolean holdsAgain = isStuck && awaitsPermit;
+    return new Decision(
+        new Founding(isHeld || holdsAgain, since, objection.or(() -> obstacle)),
+        holdsAgain && !last.isHeld() ? new Action.HoldVote() : Action.NONE);
   }
 }

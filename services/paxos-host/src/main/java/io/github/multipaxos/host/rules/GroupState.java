@@ -27,7 +27,7 @@ public sealed interface GroupState {
   /**
    * The replica's log is empty, and it knows no leader, so it may yet be exchanged (rule F3).
    *
-   * @param isHeld whether the host has never allowed it to vote
+   * @param isHeld whether the host holds back its vote, which it has then never used
    * @param stuckSince since when all answers have shown that this founding cannot end
    * @param why what keeps it from voting, if the host knows that
    */
