@@ -317,7 +317,8 @@ public final class FoundingGuard {
     return isListening() && isAdmissionDue;
   }
 
-  private boolean isListening() {
+  /** Returns whether the node does not vote yet, because it listens. Called by any thread. */
+  public boolean isListening() {
     return ticksToListen > 0;
   }
 

@@ -195,6 +195,27 @@ class FoundingTest {
   @Test
   void doesNotWaitForAFounderThatStillListens() {
     foundingVersion = 2;
+    foundWhileTheLastListensForAMinute();
+
+    assertThat(versionsWhenReady(1).commands()).isEqualTo(2);
+  }
+
+  /** An operator who sees all members ready may restart one of them. */
+  @Test
+  void aFounderThatStillListensIsNotReady() {
+    foundWhileTheLastListensForAMinute();
+    driver.advance(Duration.ofSeconds(55));
+
+    assertThat(cluster.node(3).details().leader()).isPresent();
+    assertThat(cluster.node(3).whenReady()).isNotDone();
+    assertThat(cluster.node(3).details().health().reasons())
+        .anyMatch(it -> it.contains("does not vote yet"));
+
+    driver.advance(Duration.ofSeconds(6));
+    assertThat(cluster.node(3).whenReady()).isCompleted();
+  }
+
+  private void foundWhileTheLastListensForAMinute() {
     prepare(3);
     cluster.wrapTransport(
         3,
@@ -206,8 +227,6 @@ class FoundingTest {
               }
             });
     greet();
-
-    assertThat(versionsWhenReady(1).commands()).isEqualTo(2);
   }
 
   /** The last founder first answers the heartbeat after its listening, whenever that is due. */
