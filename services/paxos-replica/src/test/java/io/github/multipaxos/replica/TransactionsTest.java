@@ -37,8 +37,6 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
 
 /** What a cluster does when the calls of a TableMachine throw, and when its timers are due. */
 class TransactionsTest {
@@ -285,8 +283,7 @@ class TransactionsTest {
   /** The clock is held, so the test counts the timers of each slot instead of timing them. */
   @Test
   @Tag("full")
-  @Timeout(1200) // With tables on disk, it needs four minutes of a core.
-  @ResourceLock(Resources.GLOBAL) // It needs most of the heap, which would slow all other tests.
+  @Timeout(1200) // With tables on disk, it needs four minutes of a core that other tests share.
   void aMillionTimersThatAreDueTogetherFireInSmallStepsUnderOneLeader() {
     try (var cluster =
         new Replicas(3, id -> id == 2 ? new Ledger() : withUsualBatches(new Ledger()))) {

@@ -2,14 +2,17 @@ package io.github.multipaxos.table.rocksdb;
 
 import io.github.multipaxos.table.tree.TreeStore;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
  * The lock that the users of a native object share, so that nobody frees it under them (rule ST5).
- * It is made of monitors and a counter, because a stack overflow can leave a {@code Lock} held.
+ * A stack overflow can leave a {@code Lock} held, and can even happen when a monitor is entered. So
+ * a user leaves by setting a field, which needs no stack.
  */
 final class Gate {
   /** Uses the native object. */
@@ -17,9 +20,13 @@ final class Gate {
     T run() throws RocksDBException, IOException;
   }
 
+  private static final class User {
+    volatile boolean hasLeft;
+  }
+
   private final Tuning tuning;
   private final TreeStore.Failures failures;
-  private int users;
+  private @Nullable User[] users = new User[1];
   private boolean isClosed;
 
   Gate(Tuning tuning, TreeStore.Failures failures) {
@@ -29,11 +36,13 @@ final class Gate {
 
   /** Makes a call. All that it throws, except an overflow, is a failure of the store (rule ST7). */
   <T extends @Nullable Object> T pass(Call<T> call) {
+    User user = new User();
     synchronized (this) {
       if (isClosed) {
         throw failures.ended();
       }
-      users++;
+      int place = freePlace();
+      users[place] = user; // No call may follow before the try.
     }
     try {
       tuning.beforeCall().run();
@@ -51,10 +60,24 @@ final class Gate {
                   : "; check the disk and its free space"),
           e);
     } finally {
-      synchronized (this) {
-        users--;
+      user.hasLeft = true;
+    }
+  }
+
+  private int freePlace() {
+    int count = users.length;
+    for (int place = 0; place < count; place++) {
+      if (isFree(place)) {
+        return place;
       }
     }
+    users = Arrays.copyOf(users, 2 * count);
+    return count;
+  }
+
+  private boolean isFree(int place) {
+    User user = users[place];
+    return user == null || user.hasLeft;
   }
 
   /** Makes a long call on a new thread. A failure is recorded, so nobody need ask for it. */
@@ -70,7 +93,7 @@ final class Gate {
   synchronized void close() {
     isClosed = true;
     boolean isInterrupted = false;
-    while (users > 0) {
+    while (!IntStream.range(0, users.length).allMatch(this::isFree)) {
       try {
         wait(1); // A user that leaves may have no stack for a notification.
       } catch (InterruptedException e) {

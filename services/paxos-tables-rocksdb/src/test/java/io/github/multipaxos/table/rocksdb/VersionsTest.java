@@ -26,14 +26,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.CompactionOptions;
 import org.rocksdb.MutableColumnFamilyOptions;
 
 /** Nothing needs closing, and an erasure leaves nothing (rules ST5, ST9 and ST10). */
-@Isolated("collections take seconds while other tests fill the heap")
 class VersionsTest {
   private Disk disk;
 
