@@ -99,9 +99,9 @@ public final class NodeWarning {
   public static final String OLD_DUPLICATES = "OLD_DUPLICATES";
 
   /**
-   * The node has yet to found or join its cluster, waits for the cluster's upgrade or for the first
-   * comparison of its state, or its host has found two histories of it, so the node is not ready.
-   * The message says what it waits for.
+   * The node has yet to found or join its cluster or to begin voting, waits for the cluster's
+   * upgrade or for the first comparison of its state, or its host has found two histories of it, so
+   * the node is not ready. The message says what it waits for.
    */
   public static final String NOT_JOINED = "NOT_JOINED";
 

@@ -47,7 +47,7 @@ public final class FoundingGuard {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final String LACKS_OTHERS =
       "all its members must be connected. If one has lost its directory and the cluster has never"
-          + " run, empty the directories of all first members";
+          + " run, move the directories of all first members aside, and start them again";
 
   private final Identity self;
   private final boolean mayFound;
